@@ -15,6 +15,10 @@ mod www {
         }
     }
     pub mod state;
+    pub mod stored {
+        pub mod content;
+        pub mod deletion;
+    }
     pub mod text;
 }
 #[allow(unused)]
@@ -28,46 +32,40 @@ use kubeloupe_core::sim::Config;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::seeds;
 use lenses::deletion::model::{DumpParser, Workspace};
-use state::{Inputs, SavedState, ScenarioPreview, Setup, SharedCluster, Start, unpack_text};
+use state::{Inputs, ScenarioPreview, Setup, SharedCluster, Start, link_content, unpack_text};
 use std::sync::Arc;
+use stored::content;
+use stored::deletion::Place;
 use www::*;
 
 /// The number of steps that each phase of a simulation may take.
 const MAX_STEPS: u32 = 200;
 
 libfuzzer_sys::fuzz_target!(init: seeds::write(links), |text: &str| {
-    let saved = match SavedState::from_link(text) {
-        Some(saved) => saved.ok(),
-        None => serde_json::from_str(text).ok().and_then(|json| SavedState::from_json(&json)),
-    };
-    let Some(saved) = saved else { return };
+    let json = link_content(text).map_or_else(|| text.parse().ok(), Result::ok);
+    let Some((saved, migration)) = json.and_then(content::read) else { return };
     if let Ok(link) = saved.to_link() {
-        let decoded = SavedState::from_link(&link).unwrap().unwrap();
+        let (decoded, _) = content::read(link_content(&link).unwrap().unwrap()).unwrap();
         // A lens is one of the app's views of a cluster.
         assert_eq!((decoded.minor, decoded.lens()), (saved.minor, saved.lens()));
     }
     if let Some(shared) = &saved.cluster {
-        replay_link(shared);
+        replay_link(shared, migration.and_then(|migration| migration.place));
     }
 });
 
 /// Simulates the cluster stored in a link, with the actions of the link's author.
-fn replay_link(shared: &SharedCluster) -> Option<()> {
+fn replay_link(shared: &SharedCluster, place: Option<Place>) -> Option<()> {
     let start = shared.start().or_else(|| observed_start(shared))?;
     let mut editor = shared.editor(start, Lang::En).ok()?;
-    let (setup, position) = (editor.document().scenario.clone(), &shared.saved_position);
+    let setup = editor.document().scenario.clone();
     let mut workspace = open_workspace(&setup)?;
     workspace.warm_up(MAX_STEPS).then_some(())?;
-    if shared.run.is_none() {
+    if let Some(place) = place {
         // The links of earlier releases are simulated up to each step that they name.
-        let mut steps = position
-            .chosen
-            .iter()
-            .map(|action| action.step)
-            .chain([position.step]);
-        steps.all(|step| step <= Some(MAX_STEPS as usize)).then_some(())?;
-        let targets = shared.targets(workspace.source());
-        editor = workspace.replay(setup, &targets, position).ok()?;
+        let mut steps = place.chosen.iter().map(|(step, _)| *step).chain(place.step);
+        steps.all(|step| step <= MAX_STEPS as usize).then_some(())?;
+        (editor, _) = place.play(&mut workspace, setup, shared).ok()?;
     }
     workspace.follow(editor.document()).ok()?;
     workspace.play(|run| run.run_ahead(MAX_STEPS))?.ok().map(drop)

@@ -154,7 +154,7 @@ async function assertRestored(t, page, changes) {
   await assertAccessible(page);
   await page.getByRole("button", { name: "Share", exact: true }).click();
   await page.getByRole("button", { name: "Copy link", exact: true }).click();
-  const { hash } = new URL(await copied(page, /#v4\//));
+  const { hash } = new URL(await copied(page, /#v5\//));
   await page.reload();
   for (const one of [page, await openApp(browser, t, { ...CONTEXT, hash })]) {
     await dock(one).waitFor();

@@ -216,7 +216,7 @@ test("a box is moved, saved, shared and tidied", async (t) => {
     await eventuallyEqual(() => places(page), moved);
     await button(page, "Share").click();
     await page.getByText("Copy link", { exact: true }).click();
-    const linked = await openApp(browser, t, { ...DESKTOP, hash: new URL(await copied(page, /#v4/)).hash });
+    const linked = await openApp(browser, t, { ...DESKTOP, hash: new URL(await copied(page, /#v5/)).hash });
     await eventuallyEqual(() => places(linked), moved);
     const other = await page.context().newPage();
     await other.goto(page.url().split("#")[0]);

@@ -44,7 +44,7 @@ test("an upload suggests deletions, data loss stays visible, and a link keeps th
   await page.locator(".sheet").getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Share", exact: true }).click();
   await page.getByRole("button", { name: /Copy.*link/i }).click();
-  const { hash } = new URL(await copied(page, /#v4\//));
+  const { hash } = new URL(await copied(page, /#v5\//));
   await shows(await openDeletion(browser, t, { hash }), ".outcome-button", "2 will be stuck");
 });
 

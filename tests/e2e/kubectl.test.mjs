@@ -72,7 +72,7 @@ test("the workbench's prompt and glossary", async (t) => {
 
     await button("Share").click();
     await button("Copy link").click();
-    const { hash } = new URL(await copied(page, /#v4\//));
+    const { hash } = new URL(await copied(page, /#v5\//));
     const download = page.waitForEvent("download");
     await button("Save cluster").click();
     const { actions } = JSON.parse(await readFile(await (await download).path(), "utf8"));

@@ -48,7 +48,7 @@ const moment = (page) =>
 async function copyLink(page) {
   await page.evaluate(() => navigator.clipboard.writeText(""));
   await button(page, "Copy link").click();
-  const { hash } = new URL(await copied(page, /#v4\//));
+  const { hash } = new URL(await copied(page, /#v5\//));
   await page.keyboard.press("Escape");
   return hash;
 }

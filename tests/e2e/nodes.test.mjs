@@ -73,7 +73,7 @@ test("faults and commands apply at the shown time, and survive a link and a relo
   const expected = await shown(lens);
   await button(page, "Share").click();
   await button(page, "Copy link").click();
-  const linked = await openNodes(browser, t, { hash: new URL(await copied(page, /#v4\//)).hash });
+  const linked = await openNodes(browser, t, { hash: new URL(await copied(page, /#v5\//)).hash });
   await eventuallyEqual(() => shown(linked.lens), expected);
   await page.reload();
   await eventuallyEqual(() => shown(lens), expected);

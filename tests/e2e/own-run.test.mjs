@@ -51,7 +51,7 @@ test("a typed environment value needs the same consent for storage and for links
   assert.ok(!warns && stored.includes("PASSWORD") && !stored.includes("hunter2"));
   await button(page, "Without private values").click();
   await button(page, "Copy link without private values").click();
-  const link = inflateRawSync(Buffer.from(new URL(await copied(page, /#v4/)).hash.slice(4), "base64url")).toString();
+  const link = inflateRawSync(Buffer.from(new URL(await copied(page, /#v5/)).hash.slice(4), "base64url")).toString();
   assert.ok(link.includes("PASSWORD") && !link.includes("hunter2"));
   await page.getByLabel("Include private values").check();
   await page.reload();
@@ -67,7 +67,7 @@ test("a link from the hash lens has the cluster too", VARIATION, async (t) => {
   await shows(page, ".hash-answer", "default/shop");
   await button(page, "Share").click();
   await button(page, "Copy link").click();
-  const other = await open(t, { hash: new URL(await copied(page, /#v4/)).hash });
+  const other = await open(t, { hash: new URL(await copied(page, /#v5/)).hash });
   await shows(other, ".hash-answer", "default/shop");
   await other.locator('a[href="#/deletion"]').click();
   await box(other, "Deployment default/shop").waitFor();

@@ -444,7 +444,7 @@ test("Back and a reload open neither a link nor a lesson's scenario over the use
   await add(first, "Pod");
   await first.getByRole("button", { name: "Share", exact: true }).click();
   await first.getByRole("button", { name: "Copy link", exact: true }).click();
-  for (const hash of [new URL(await copied(first, /#v4/)).hash, "#/learn/finalizers/workbench"]) {
+  for (const hash of [new URL(await copied(first, /#v5/)).hash, "#/learn/finalizers/workbench"]) {
     const page = await openApp(browser, t, { ...DESKTOP, hash });
     await idle(page);
     await kubectl(page, "create configmap extra");

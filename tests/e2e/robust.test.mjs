@@ -125,11 +125,11 @@ test("after a crash in any lens, the open cluster can be saved and restored", as
 });
 
 test("newer links, damaged links and unknown routes are reported, and the app stays usable", async (t) => {
-  const page = await openApp(browser, t, { ...CONTEXT, hash: "#v5/abc" });
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "#v6/abc" });
   const problem = (hasText) => page.locator(".problem", { hasText });
   // The sample opens instead, without clearing the message.
   await idle(page);
-  await problem("This link requires a newer kubeloupe (link format 5).").waitFor();
+  await problem("This link requires a newer kubeloupe (link format 6).").waitFor();
   for (const [hash, message] of [
     ["#v1/notalink", "This link is incomplete or damaged."],
     ["#/elsewhere", "Page not found: #/elsewhere"],

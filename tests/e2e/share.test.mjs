@@ -32,7 +32,7 @@ test("a link restores the step and the user's actions, even when it is followed 
   const expected = await dockState(page);
   await button(page, "Share").click();
   await button(page, "Copy link").click();
-  const { hash } = new URL(await copied(page, /#v4\/[\w-]+$/));
+  const { hash } = new URL(await copied(page, /#v5\/[\w-]+$/));
 
   const fresh = await openApp(browser, t, { ...CONTEXT, hash: "#/hash" });
   await idle(fresh);

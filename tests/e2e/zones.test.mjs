@@ -47,7 +47,7 @@ test("Next performs the suggestion of each lens in the first sample", async (t) 
 test("one button gives a file zones, whose size and volumes can be changed", async (t) => {
   const page = await openDeletion(browser, t);
   const objects = [{ apiVersion: "v1", kind: "Pod", metadata: { name: "alone", namespace: "default" } }];
-  await openPasted(page, JSON.stringify({ kubeloupe: "v1", authored: true, objects }));
+  await openPasted(page, JSON.stringify({ kubeloupe: "v2", objects }));
   await eventuallyEqual(() => objectCount(page), 1);
   const lens = await show(page, "nodes");
   await button(lens, "Add three zones").click();

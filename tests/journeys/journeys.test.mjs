@@ -89,7 +89,7 @@ test("Deletion: a run goes through the queues, takes a command and Undo, and is 
   const expected = await dockState(page);
   await button(page, "Share").click();
   await button(page, "Copy link").click();
-  const { hash } = new URL(await copied(page, /#v4\/[\w-]+$/));
+  const { hash } = new URL(await copied(page, /#v5\/[\w-]+$/));
   const linked = await openDeletion(browser, t, { hash });
   await eventuallyEqual(() => dockState(linked), expected);
 });

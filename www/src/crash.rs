@@ -136,8 +136,8 @@ mod tests {
         let shared = SavedState::from_json(&rescued["content"])
             .and_then(|saved| saved.cluster)
             .expect("the content is valid");
-        assert_eq!(shared.saved_position.step, None);
-        assert_eq!(shared.saved_position.cascade, Cascade::Orphan);
+        assert_eq!(shared.run.moment, RunMoment::START);
+        assert_eq!(shared.cascade, Cascade::Orphan);
         let objects = shared.scenario["objects"].as_array().map(Vec::len);
         assert_eq!(objects, Some(source.catalog.object_count()));
     }

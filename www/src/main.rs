@@ -20,6 +20,7 @@ mod host;
 mod lenses;
 mod state;
 mod store;
+mod stored;
 mod text;
 mod ui;
 

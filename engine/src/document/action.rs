@@ -26,9 +26,6 @@ pub struct UserAction {
     pub operation: Operation,
     /// The time in nanoseconds.
     pub(super) at: i64,
-    /// The position on the timeline before the action. Only the links of earlier releases have it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub step: Option<usize>,
     /// The `afterSteps` that gives the action the same place in a scenario file.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub(super) after_steps: u32,
@@ -120,8 +117,6 @@ impl RunMoment {
 pub enum Operation {
     /// Entries of a scenario's `actions`, without their time.
     Requests(Vec<Value>),
-    /// Removes the upcoming action with this index. Only the links of earlier releases have these.
-    Cancel(usize),
     /// Omits one of the scenario's own actions, by its index among those.
     Skip(usize),
     /// Advances the clock to the action's time.
@@ -130,8 +125,6 @@ pub enum Operation {
     Schedule(Schedule),
     /// Takes the possible step with this id, which is the `action` field of its trace.
     Choice(String),
-    /// Takes the possible step at this index. Only `#v1/` links have these.
-    Candidate(usize),
 }
 
 impl UserAction {
@@ -140,7 +133,6 @@ impl UserAction {
         UserAction {
             operation,
             at: time.0,
-            step: None,
             after_steps: 0,
             precedes: 0,
             group: 0,
@@ -152,14 +144,6 @@ impl UserAction {
         UserAction {
             after_steps: ALL_STEPS,
             ..UserAction::at(time, operation)
-        }
-    }
-
-    /// An action at a position of the timeline, as in a link of an earlier release.
-    pub fn at_step(step: usize, operation: Operation) -> Self {
-        UserAction {
-            step: Some(step),
-            ..UserAction::at(Time::START, operation)
         }
     }
 
@@ -226,8 +210,6 @@ impl From<Value> for Operation {
         match value {
             Value::Array(requests) => Operation::Requests(requests),
             Value::String(id) => Operation::Choice(id),
-            _ if let Some(index) = index(&value) => Operation::Candidate(index),
-            _ if let Some(index) = index(&value["cancel"]) => Operation::Cancel(index),
             _ if let Some(index) = index(&value["skip"]) => Operation::Skip(index),
             _ if value["wait"] == true => Operation::Wait,
             _ if let Some(schedule) = value["schedule"].as_str().and_then(Operation::schedule_named) => {
@@ -245,12 +227,10 @@ impl From<Operation> for Value {
                 requests.remove(0)
             }
             Operation::Requests(requests) => requests.into(),
-            Operation::Cancel(index) => json!({ "cancel": index }),
             Operation::Skip(index) => json!({ "skip": index }),
             Operation::Wait => json!({ "wait": true }),
             Operation::Schedule(schedule) => json!({ "schedule": Operation::schedule_name(schedule) }),
             Operation::Choice(id) => id.into(),
-            Operation::Candidate(index) => index.into(),
         }
     }
 }

@@ -69,8 +69,7 @@ impl<R: Recorder> Run<R> {
         calls.last().map_or(first_position, |(position, ..)| position) + 1
     }
 
-    /// The steps that the user can choose at the current position. The app's shareable URLs (`#v1/…`) depend on their
-    /// order.
+    /// The steps that the user can choose at the current position.
     pub fn choices(&self) -> Vec<Action> {
         self.choices_after(self.current_branch_data().progress_at.get(self.position))
     }

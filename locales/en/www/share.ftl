@@ -2,6 +2,10 @@ share_rejected = This view cannot open the link or file. { $cause }
 share_invalid_options = Its settings are damaged or come from a newer version of kubeloupe. Ask for a new link.
 share_invalid_option = The setting "{ $name }" has an invalid value. Ask for a new link.
 share_unknown_preset = This version of kubeloupe has no preset named "{ $name }". Ask for the scenario file instead.
+share_dropped_steps = { $count ->
+    [1] One step that was chosen in an earlier release is not possible in today’s simulation, and was left out. Everything else has been restored.
+   *[other] { $count } steps that were chosen in an earlier release are not possible in today’s simulation, and were left out. Everything else has been restored.
+    }
 private_rule = Environment values, commands, annotations and other text that can hold a secret are private values. They enter a link or the browser’s storage only if you include them.
 share_allow_private = Include private values in links and figures, and keep them over a reload of this tab
 link_loading = The view is still loading. Try again when it has finished.

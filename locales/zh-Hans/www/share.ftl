@@ -2,6 +2,7 @@ share_rejected = 此视图无法打开该链接或文件。{ $cause }
 share_invalid_options = 其中的设置已损坏，或来自更新版本的 kubeloupe。请索取新的链接。
 share_invalid_option = 设置“{ $name }”的值无效。请索取新的链接。
 share_unknown_preset = 此版本的 kubeloupe 没有名为“{ $name }”的预设。请改为索取场景文件。
+share_dropped_steps = 在早期版本中选择的 { $count } 个步骤在当前的模拟中无法执行，已被略去。其余内容均已恢复。
 private_rule = 环境变量值、命令、注解以及其他可能含有机密的文本都属于私密值。只有在你选择包含它们时，它们才会进入链接或浏览器存储。
 share_allow_private = 在链接和插图中包含私密值，并在此标签页重新加载时保留它们
 link_loading = 视图仍在加载。请在加载完成后重试。

@@ -1,6 +1,8 @@
 use super::workbench::Workbench;
 use crate::cluster::Sample;
-use crate::state::{ExampleScenario, Inputs, LensState, SavedState, ScenarioSource};
+use crate::state::{ExampleScenario, Inputs, ScenarioSource};
+use crate::stored::StoredState;
+use kubeloupe_core::object::Time;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -16,10 +18,19 @@ pub enum OpenRequest {
     Link(Rc<str>),
     /// The `content` that was rescued after a crash.
     Rescued(Rc<str>),
-    /// A scenario, and the state in which its lens starts.
-    Scenario(ScenarioSource, Box<LensState>),
+    /// A scenario, and where its lens starts.
+    Scenario(ScenarioSource, Option<FramePlace>),
     /// A file's name and content.
     Text(Rc<str>, Rc<str>),
+}
+
+/// Where a figure's frame is in its run.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum FramePlace {
+    /// In the Nodes lens.
+    Time(Time),
+    /// In the Expectations lens.
+    Position(usize),
 }
 
 impl OpenRequest {
@@ -42,11 +53,11 @@ impl OpenRequest {
                 stores.open_link(link);
             }
             OpenRequest::Rescued(content) => {
-                if let Some(saved) = SavedState::of_text(content) {
+                if let Some(saved) = StoredState::of_text(content) {
                     stores.open_saved(saved);
                 }
             }
-            OpenRequest::Scenario(file, state) => stores.open_scenario(file.clone(), Some((**state).clone())),
+            OpenRequest::Scenario(file, place) => stores.open_scenario(file.clone(), *place),
             OpenRequest::Text(name, text) => {
                 stores.open_files(Inputs::one(&**name, text.as_bytes().to_vec()));
             }

@@ -3,7 +3,8 @@
 use super::exports::Player;
 use crate::app::OpenRequest;
 use crate::host::Host;
-use crate::state::{Lens, Preset, SavedState, ScenarioSource, Sheet};
+use crate::state::{Lens, Preset, ScenarioSource, Sheet};
+use crate::stored::StoredState;
 use js_sys::Function;
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -11,7 +12,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// The lens that a URL fragment names, as a route or as a valid link.
 #[wasm_bindgen(js_name = lensOf)]
 pub fn lens_of(fragment: &str) -> Option<String> {
-    let lens = Lens::from_fragment(fragment).or_else(|| Some(SavedState::from_link(fragment)?.ok()?.lens()));
+    let lens =
+        Lens::from_fragment(fragment).or_else(|| Some(StoredState::of_link(fragment)?.ok()?.saved.lens()));
     lens.map(|lens| lens.slug().to_owned())
 }
 

@@ -23,6 +23,8 @@ use super::expectations::{self, Compared};
 use super::nodes::{self, NodesState};
 use crate::state::*;
 use crate::store::DocumentStore;
+use crate::stored::StoredState;
+use crate::stored::tests::{of_key, of_link, restored};
 use crate::ui::Move;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::World;
@@ -71,7 +73,7 @@ impl View {
     /// The document at the moment that is shown.
     fn editor(&mut self) -> Editor<Setup> {
         let (mut editor, moment) = match self {
-            View::Deletion(lens) => (lens.editor.clone(), lens.shared().run.unwrap().moment),
+            View::Deletion(lens) => (lens.editor.clone(), lens.shared().run.moment),
             View::Nodes(lens) => return lens.editor(),
             View::Expectations(lens) => (lens.editor.clone(), lens.moment),
         };

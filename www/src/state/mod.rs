@@ -13,8 +13,7 @@ mod shell;
 pub use document::{
     Changes, ClusterDocument, CollectorFlag, EditableStart, ExpectationsOptions, Flag, MAX_NODES,
     MAX_PODS_PER_NODE, MAX_SECONDS, NodeOptions, NodeSettings, NodeSize, Plan, PlannedNode, Settings, Setup,
-    Start, WrittenWorkload, ZONES, is_budget_of, keep_released_names, new_budget, scenario_text, yaml,
-    zone_name,
+    Start, WrittenWorkload, ZONES, is_budget_of, kept_names, new_budget, scenario_text, yaml, zone_name,
 };
 pub use figure::{figure_request, published_scenario};
 pub use input::{DetectedScenario, FILE_TYPES, Input, Inputs, classify, is_course_list, is_scenario};
@@ -26,11 +25,9 @@ pub use scenario::{
     ExampleScenario, OpenScenario, Preset, PreviewedScenario, ScenarioPreview, ScenarioSource,
 };
 pub use share::{
-    LensRequest, LensSource, LensState, LinkError, SavedState, SharedCluster, SharedPosition, checksum,
+    FORMAT, LensRequest, LensSource, LensState, LinkError, SavedState, SharedCluster, checksum, link_content,
     pack_link, unpack_text, without_defaults,
 };
 #[cfg(test)]
-pub use share::{assert_released_states, link, read_link, recorded_cases};
-#[cfg(all(test, not(target_family = "wasm")))]
-pub use share::{recorded_releases, recorded_state};
+pub use share::{link, read_link};
 pub use shell::Sheet;

@@ -26,10 +26,12 @@ impl SavedState {
     pub fn filtered(mut self, disclosure: Disclosure) -> Self {
         let mut filter = Filter::new(disclosure);
         let original = self.apply(&mut filter);
-        if let Some(cluster) = &mut self.cluster
-            && let Some(run) = &mut cluster.run
-        {
-            run.settings.generated_names.extend(filter.names_of(&original));
+        if let Some(cluster) = &mut self.cluster {
+            cluster
+                .run
+                .settings
+                .generated_names
+                .extend(filter.names_of(&original));
         }
         self
     }
@@ -59,7 +61,7 @@ impl SavedState {
     }
 
     fn files(&self) -> impl Iterator<Item = &ScenarioSource> {
-        let of_lenses = self.lenses.iter().filter_map(|(_, state)| match &state.source {
+        let of_hash = self.hash.iter().filter_map(|state| match &state.source {
             LensSource::Scenario(file) => Some(file),
             LensSource::Preset(_) | LensSource::Cluster => None,
         });
@@ -67,7 +69,7 @@ impl SavedState {
             .cluster
             .iter()
             .filter_map(|cluster| cluster.scenario_file.as_ref());
-        of_cluster.chain(of_lenses)
+        of_cluster.chain(of_hash)
     }
 
     /// Filters every part, and drops one that cannot be read. Returns the cluster as a scenario, as it was before.
@@ -81,9 +83,9 @@ impl SavedState {
             .as_mut()
             .and_then(|cluster| filter_cluster(cluster, filter));
         self.cluster.take_if(|_| original.is_none());
-        self.lenses.retain_mut(|(_, state)| match &mut state.source {
-            LensSource::Scenario(file) => filter_file(file, filter).is_some(),
-            LensSource::Preset(_) | LensSource::Cluster => true,
+        self.hash.take_if(|state| match &mut state.source {
+            LensSource::Scenario(file) => filter_file(file, filter).is_none(),
+            LensSource::Preset(_) | LensSource::Cluster => false,
         });
         original.unwrap_or_default()
     }
@@ -102,10 +104,10 @@ impl LensSource {
 
 /// The parts that can have private values, apart from a scenario file.
 fn cluster_parts(cluster: &SharedCluster) -> [Value; 2] {
-    let run = cluster.run.as_ref();
+    let run = &cluster.run;
     [
         cluster.scenario.clone(),
-        json!(run.map(|run| (&run.actions, &run.settings.files))),
+        json!((&run.actions, &run.settings.files)),
     ]
 }
 
@@ -119,12 +121,7 @@ fn filter_cluster(cluster: &mut SharedCluster, filter: &mut Filter) -> Option<Va
     if cluster.sample().is_none() {
         filter.scenario(&mut cluster.scenario);
     }
-    if let Some(plan) = &cluster.plan {
-        original = json!({ "authored": true, "objects": plan.objects() });
-    }
-    let Some(run) = &mut cluster.run else {
-        return Some(original);
-    };
+    let run = &mut cluster.run;
     if cluster.scenario_file.is_none() || run.settings.omits_file_actions {
         // These only preview a deletion.
         original["actions"] = Value::Null;

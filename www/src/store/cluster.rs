@@ -91,8 +91,12 @@ impl ClusterStore {
 
     /// Whether a sample or an example was opened, which hold none of the user's data.
     pub fn is_built_in(&self) -> bool {
-        let is_built_in = |start: &Rc<Start>| start.is_example() || matches!(**start, Start::Built(_));
-        self.sample().is_some() || self.opened.borrow().as_ref().is_some_and(is_built_in)
+        self.sample().is_some()
+            || self
+                .opened
+                .borrow()
+                .as_ref()
+                .is_some_and(|start| start.is_example())
     }
 
     /// Whether the user has opened or pasted files that are not a scenario.

@@ -46,7 +46,12 @@ impl InitialState {
         } else {
             scenario["start"] = "listed".into();
         }
-        scenario["controllers"] = self.config.controllers.names().collect();
+        if self.config.controllers != ControllerSet::all() {
+            scenario["controllers"] = self.config.controllers.names().collect();
+        }
+        if !self.config.nodes.taint_during_pass {
+            scenario["nodes"]["taintDuringPass"] = false.into();
+        }
         for &(finalizer, delay) in &self.config.finalizer_controllers {
             scenario["finalizers"][cluster.names.text(finalizer)] = json!({ "after": delay.to_string() });
         }
@@ -119,6 +124,7 @@ impl InitialState {
             self.is_drawn(object) || manifest::has_unread_fields(&trial, self.epoch, object)
         }));
         manifest::keep(&mut self.cluster, whole, documents.into());
+        self.config.nodes.taint_during_pass = scenario["nodes"]["taintDuringPass"] != false;
         for (finalizer, operator) in scenario["finalizers"].as_object().into_iter().flatten() {
             let finalizer = self.intern(finalizer);
             let delay = read_duration(&operator["after"]).filter(|delay| delay.0 >= 0);

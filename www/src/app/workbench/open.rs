@@ -1,6 +1,7 @@
 //! Opens samples, examples, files and drawings. Each replaces the open document, which is kept if it is the user's work.
 
 use super::Workbench;
+use crate::app::FramePlace;
 use crate::browser::{Gathered, wants_yaml};
 use crate::cluster::Sample;
 use crate::lenses::deletion::state::{DrawingContent, Loader};
@@ -9,6 +10,7 @@ use crate::state::{
     ScenarioSource, Setup, Start, is_scenario,
 };
 use crate::store::{Origin, ShellState};
+use crate::stored::StoredState;
 use crate::ui::{Job, PanelState, PanelTab};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_engine::document::{Document, Editor};
@@ -22,8 +24,6 @@ pub(super) type OnOpen = Box<dyn FnOnce(&Workbench)>;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Needs {
     Nothing,
-    /// The Deletion lens must be able to play it at once, even if another lens is shown.
-    Workspace,
     /// If the lens that is shown cannot play the scenario file, Deletion is shown instead.
     FittingLens,
 }
@@ -45,14 +45,13 @@ impl Workbench {
             stores.workspace.select(target);
             stores.forecast.plan(Vec::from_iter(target));
         };
-        // The `step` of an element counts the steps of a cluster without Nodes.
-        let (minor, is_page) = (self.loader.default_minor(), self.host().is_page());
+        let minor = self.loader.default_minor();
         self.open(
             Origin::Sample(sample),
             Needs::Nothing,
             Box::new(plan),
             async move |loader, job| {
-                let start = match Start::of_sample(sample, minor, is_page) {
+                let start = match Start::of_sample(sample, minor) {
                     Some(start) => start,
                     None => Start::Observed(
                         loader
@@ -61,11 +60,7 @@ impl Workbench {
                             .into(),
                     ),
                 };
-                Some(new_editor(if is_page {
-                    Setup::opened(start, false)
-                } else {
-                    Setup::new(start)
-                }))
+                Some(new_editor(Setup::new(start)))
             },
         );
     }
@@ -150,9 +145,9 @@ impl Workbench {
         let adopt: OnOpen = Box::new(move |stores| stores.drawing.adopt(drawing));
         match content {
             DrawingContent::Kept(editor) => self.open_editor(*editor, adopt),
-            DrawingContent::Stored(saved) => {
-                self.report_omitted_fields(&saved);
-                self.restore(*saved, adopt);
+            DrawingContent::Stored(stored) => {
+                self.report_omitted_fields(&stored.saved);
+                self.restore(*stored, adopt);
             }
         }
         true
@@ -178,14 +173,14 @@ impl Workbench {
     }
 
     /// Opens a saved state in its lens.
-    pub fn open_saved(&self, saved: SavedState) {
-        self.open_saved_then(saved, Box::new(|_| ()));
+    pub fn open_saved(&self, stored: StoredState) {
+        self.open_saved_then(stored, Box::new(|_| ()));
     }
 
-    pub(super) fn open_saved_then(&self, saved: SavedState, on_open: OnOpen) {
+    pub(super) fn open_saved_then(&self, stored: StoredState, on_open: OnOpen) {
         self.dismiss_overlays();
-        self.shell.show_lens(saved.lens());
-        self.restore(saved, on_open);
+        self.shell.show_lens(stored.saved.lens());
+        self.restore(stored, on_open);
     }
 
     /// Simulates another version of Kubernetes.
@@ -194,7 +189,11 @@ impl Workbench {
     }
 
     pub fn set_controllers(&self, controllers: ControllerSet) {
-        let names = controllers.names().map(str::to_owned).collect();
+        let names = if controllers == ControllerSet::all() {
+            vec!["*".to_owned()]
+        } else {
+            controllers.names().map(str::to_owned).collect()
+        };
         self.document
             .configure("controllers", |settings| settings.controllers = Some(names));
     }
@@ -219,10 +218,13 @@ impl Workbench {
         match inputs.scenario() {
             Some(DetectedScenario::Deletion(shared)) => {
                 let before = self.shell.state();
-                self.open_saved(SavedState {
-                    cluster: Some(*shared),
-                    ..SavedState::default()
-                });
+                self.open_saved(
+                    SavedState {
+                        cluster: Some(*shared),
+                        ..SavedState::default()
+                    }
+                    .into(),
+                );
                 self.explain_change_of_lens(&before);
             }
             Some(DetectedScenario::Played(file)) => {
@@ -267,17 +269,17 @@ impl Workbench {
         }
     }
 
-    /// Opens a scenario file. A lens other than Deletion starts in `state`.
-    pub fn open_scenario(&self, file: ScenarioSource, state: Option<LensState>) {
+    /// Opens a scenario file. The Nodes and Expectations lenses start at `place`.
+    pub fn open_scenario(&self, file: ScenarioSource, place: Option<FramePlace>) {
         self.dismiss_overlays();
         self.shell.ignore_framing(false);
         let editor = new_editor(Setup::new(Start::File(file.clone())));
-        let on_open = move |stores: &Workbench| match (stores.shell.state().lens, state) {
-            (Lens::Hash, state) => stores
+        let on_open = move |stores: &Workbench| match (stores.shell.state().lens, place) {
+            (Lens::Hash, _) => stores
                 .lenses
-                .request_hash(state.unwrap_or(LensState::at_start(LensSource::Scenario(file)))),
+                .request_hash(LensState::at_start(LensSource::Scenario(file))),
             (Lens::Deletion, _) | (_, None) => {}
-            (lens, Some(state)) => stores.apply_earlier_state(lens, &state),
+            (_, Some(place)) => stores.show_frame(place),
         };
         self.open(
             Origin::Unavailable,
@@ -312,9 +314,7 @@ impl Workbench {
                 stores.shell.show_lens(Lens::Deletion);
                 stores.explain_change_of_lens(&before);
             }
-            let needs_workspace = needs == Needs::Workspace
-                || !stores.host().is_page()
-                || stores.shell.state().lens == Lens::Deletion;
+            let needs_workspace = !stores.host().is_page() || stores.shell.state().lens == Lens::Deletion;
             let loaded = loader.index(job, setup, scenario, needs_workspace).await?;
             stores.reload.finish_restoring();
             stores.drawing.close();

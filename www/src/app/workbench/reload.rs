@@ -5,7 +5,8 @@ use super::open::{OnOpen, describe_omitted_fields};
 use crate::browser::{address, session_storage, shared_key};
 use crate::cluster::Sample;
 use crate::lenses::deletion::state::{View, open_drawing};
-use crate::state::{Lens, LensSource, LinkError, SavedState, Settings, SharedCluster, checksum};
+use crate::state::{Lens, LensSource, LinkError, SavedState, Settings, checksum};
+use crate::stored::{StoredState, migrate_record};
 use crate::ui::PanelState;
 use gloo_events::{EventListener, EventListenerOptions};
 use kubeloupe_core::object::Time;
@@ -52,8 +53,6 @@ struct Record {
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
 enum Omission {
-    /// Earlier releases left out a whole cluster if it had private values.
-    Private,
     TooLarge,
     LiveCluster,
     Unsupported,
@@ -145,7 +144,7 @@ impl Workbench {
                             || !self.is_initial()
                             || self.shell.state().visited[1..].contains(&true)
                     }));
-                    all.lenses.extend(saved.lenses);
+                    all.hash = all.hash.or(saved.hash);
                     continue;
                 }
                 Err(LinkError::Loading) => continue,
@@ -177,8 +176,8 @@ impl Workbench {
             }
             record.omitted.push(omission);
             all.cluster = None;
-            all.lenses
-                .retain(|(_, state)| matches!(state.source, LensSource::Preset(_)));
+            all.hash
+                .take_if(|state| !matches!(state.source, LensSource::Preset(_)));
         }
         record.omitted.is_empty()
     }
@@ -199,118 +198,65 @@ impl Workbench {
             && **forecast.targets == *source.catalog.find(kind, namespace, name).as_slice()
     }
 
-    /// Earlier releases stored a document for each lens. Those that are not shown become drawings of this tab.
-    fn set_other_lenses_aside(&self, saved: &mut SavedState, is_drawing: bool) {
-        let (shown, lang) = (self.shell.state().lens, self.shell.language());
-        let others = Vec::from_iter(
-            saved
-                .lenses
-                .extract_if(.., |(lens, _)| ![shown, Lens::Hash].contains(lens)),
-        );
-        let drawing = |cluster, lenses| SavedState {
-            minor: saved.minor,
-            cluster,
-            lenses,
-            ..SavedState::default()
-        };
-        for (lens, state) in others {
-            let has_options = state
-                .options
-                .as_object()
-                .is_some_and(|options| !options.is_empty());
-            if has_options || matches!(state.source, LensSource::Scenario(_)) {
-                let cluster = saved
-                    .cluster
-                    .clone()
-                    .filter(|_| state.source == LensSource::Cluster);
-                self.drawing
-                    .add_to_tab(drawing(cluster, vec![(lens, state)]), lens.label(lang));
-            }
-        }
-        if let Some((lens, state)) = saved
-            .lenses
-            .iter()
-            .find(|(lens, _)| *lens == shown && shown != Lens::Hash)
-        {
-            let is_plain_sample = |cluster: &SharedCluster| {
-                cluster.sample().is_some() && cluster.saved_position.chosen.is_empty()
-            };
-            let own = saved
-                .cluster
-                .clone()
-                .filter(|cluster| !is_drawing && !is_plain_sample(cluster));
-            if own.as_ref().is_some_and(|own| {
-                state.source != LensSource::Cluster || !own.saved_position.chosen.is_empty()
-            }) {
-                self.drawing
-                    .add_to_tab(drawing(own, Vec::new()), Lens::Deletion.label(lang));
-            }
-            saved.shown_lens = Some(*lens);
-        }
-    }
-
     /// Opens the first of these that exists: the state carried over a crash, a new link, the state before a reload, the
     /// tab's drawing, the default of the lens.
     pub fn open_page(&self) {
         let (address, text) = (address(), take(STATE_KEY));
-        let record: Record = text
+        let lang = self.shell.language();
+        let mut content: Value = text
             .as_deref()
-            .and_then(|text| serde_json::from_str(text).ok())
+            .and_then(|text| text.parse().ok())
             .unwrap_or_default();
+        let loss = migrate_record(&mut content, self.shell.state().lens, lang);
+        self.drawing.read_storage();
+        let record: Record = serde_json::from_value(content).unwrap_or_default();
         self.drawing.allow_private(record.stores_private);
         record.panel.inspect(|&panel| self.shell.set_panel(panel));
         let is_reload = text.is_some() && record.address == checksum(&address);
-        if let Some(crashed) = take(shared_key("crashed")).and_then(|text| SavedState::of_text(&text)) {
+        if let Some(crashed) = take(shared_key("crashed")).and_then(|text| StoredState::of_text(&text)) {
             self.open_saved(crashed.clone());
-            return self.report_omitted_fields(&crashed);
+            return self.report_omitted_fields(&crashed.saved);
         }
         if !is_reload && self.open_link(&address) {
             return;
         }
-        let lang = self.shell.language();
         let notices = record.omitted.iter().map(|omission| match omission {
-            Omission::Private => tr!(lang, reload_private),
             Omission::TooLarge => tr!(lang, reload_too_large),
             Omission::LiveCluster => tr!(lang, reload_live_cluster),
             Omission::Unsupported => tr!(lang, reload_unsupported),
         });
-        let mut notices = Vec::from_iter(notices.map(str::to_owned));
-        let saved = SavedState::from_json(&record.state);
-        let is_incomplete = saved.is_none() || !notices.is_empty();
-        let mut saved = saved.unwrap_or_default();
+        let mut notices = Vec::from_iter(loss.into_iter().chain(notices).map(str::to_owned));
+        let has_omissions = !notices.is_empty();
+        let stored = StoredState::of_json(record.state);
+        let is_incomplete = stored.is_none() || has_omissions;
+        let mut stored = stored.unwrap_or_default();
+        let saved = &mut stored.saved;
         let drawing = record.drawing && saved.cluster.is_some();
         if is_reload && is_incomplete && !record.drawing && self.open_link(&address) {
             if !notices.is_empty() {
                 notices = vec![tr!(lang, reload_from_link).to_owned()];
             }
         } else {
-            notices.extend(describe_omitted_fields(&saved, lang).filter(|_| record.has_new_placeholders));
-            self.set_other_lenses_aside(&mut saved, record.drawing);
-            let has_own_document = saved.shown_lens.is_some();
-            if !drawing && !has_own_document && open_drawing().is_some_and(|open| self.open_drawing(open.id))
-            {
+            notices.extend(describe_omitted_fields(saved, lang).filter(|_| record.has_new_placeholders));
+            if !drawing && open_drawing().is_some_and(|open| self.open_drawing(open.id)) {
                 (saved.cluster, saved.minor) = (None, None);
-                saved
-                    .lenses
-                    .retain(|(_, state)| state.source != LensSource::Cluster);
+                saved.hash.take_if(|state| state.source == LensSource::Cluster);
             }
             let has_cluster = saved.cluster.is_some();
             self.workspace
                 .restored_view
                 .replace(record.view.filter(|_| has_cluster || record.drawing));
             self.playback.restored_request.set(record.request);
-            let drawing = open_drawing()
-                .filter(|_| drawing && !has_own_document)
-                .or_else(|| self.drawing.find_node_cluster(&saved));
+            let drawing = open_drawing().filter(|_| drawing);
             let input_end = Time(record.input_end);
             let adopt: OnOpen = Box::new(move |stores| {
                 drawing.inspect(|&drawing| stores.drawing.adopt(drawing));
                 stores.document.restore_input_end(input_end);
             });
-            self.restore(saved, adopt);
+            self.restore(stored, adopt);
             self.reload.restoring.replace(text.filter(|_| has_cluster));
         }
-        if !record.omitted.is_empty() {
+        if has_omissions {
             self.shell.report(notices.join(" "));
         } else if let Some(notice) = notices.pop() {
             self.shell.inform(notice);
@@ -320,7 +266,7 @@ impl Workbench {
 
 /// The filter for private values drops a cluster or a lens's templates that it cannot read.
 fn count_parts(saved: &SavedState) -> usize {
-    saved.cluster.iter().count() + saved.lenses.len()
+    saved.cluster.iter().count() + saved.hash.iter().count()
 }
 
 /// Reads and removes an item of the tab's storage, so that a state that crashes is not opened again and again.
@@ -333,7 +279,7 @@ fn take(key: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::recorded_cases;
+    use crate::stored::tests::recorded_cases;
 
     /// The page would silently ignore a record that it cannot parse.
     #[test]

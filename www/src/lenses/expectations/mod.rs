@@ -15,8 +15,5 @@ mod sync_log;
 
 pub use lens::ExpectationsLens;
 #[cfg(test)]
-pub use state::{
-    ComparedScenario, MenuAction,
-    tests::{Compared, act},
-};
-pub use state::{earlier_editor, earlier_start};
+pub use state::tests::{Compared, act};
+pub use state::{ComparedScenario, Comparison, MenuAction, WatchedKind, moment_of_frame};

@@ -118,7 +118,7 @@ impl Builder {
     }
 
     fn planned_node(&self, is_wanted: impl Fn(&PlannedNode) -> bool) -> Option<PlannedNode> {
-        self.state.plan()?.nodes.into_iter().find(is_wanted)
+        self.state.plan()?.nodes.iter().copied().find(is_wanted)
     }
 
     fn resize(&self, zone: &str) -> Callback<u32> {
@@ -169,7 +169,7 @@ pub fn BuildMenus(StateProps { state }: &StateProps) -> Html {
             <MenuButton label={tr!(lang, editor_submit)} face={html! { <><Icon shape={Shape::Plus} /><span class="wide-only">{tr!(lang, editor_submit)}</span></> }}>
                 <MenuItem label="Deployment" detail={Html::from(tr!(lang, nodes_deployment_about))} on_select={add_workload("Deployment")} />
                 <MenuItem label="StatefulSet" detail={Html::from(tr!(lang, nodes_stateful_set_about))} on_select={add_workload("StatefulSet")} />
-                if let Some(app) = plan.as_ref().and_then(Plan::unprotected_app) {
+                if let Some(app) = plan.and_then(Plan::unprotected_app) {
                     <MenuItem label="PodDisruptionBudget" detail={Html::from(tr!(lang, nodes_budget_about))} on_select={set_budget(app, Some(1))} />
                 }
                 <hr />

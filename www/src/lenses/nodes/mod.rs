@@ -19,7 +19,9 @@ mod toolbar;
 mod workload_menu;
 
 pub use lens::NodesLens;
-pub use state::{earlier_editor, earlier_start};
+pub use state::{
+    FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState, ScriptedAction, check_size, load,
+};
 
 /// The properties of the components that read the whole state.
 #[derive(yew::Properties, Clone, PartialEq)]
@@ -27,4 +29,4 @@ pub struct StateProps {
     state: crate::store::Store<state::NodesState>,
 }
 #[cfg(test)]
-pub use state::{FaultKind, FaultTarget, NodesState, scenario_file, tests::loaded};
+pub use state::{scenario_file, tests::loaded};

@@ -76,11 +76,7 @@ pub fn Picture(props: &Props) -> Html {
     // The picture stays while an edited cluster is loaded.
     let shown = shown.or_else(|| {
         previous.borrow().clone().filter(|_| {
-            state.error.is_none()
-                && matches!(
-                    *state.document().scenario.start,
-                    Start::Authored(..) | Start::Built(_)
-                )
+            state.error.is_none() && matches!(*state.document().scenario.start, Start::Authored(..))
         })
     });
     let drawn = use_memo(shown, |shown| {

@@ -198,17 +198,19 @@ fn what_a_dump_cannot_decide_gets_a_note() {
 }
 
 #[test]
-fn a_released_link_that_scales_a_replica_set_runs_without_its_deployment() {
-    let mut document = dump("budget-percent").document().clone();
-    let scale =
-        json!({ "scale": { "kind": "ReplicaSet", "namespace": "default", "name": "web", "replicas": 1 } });
-    document.act(RunMoment::START, Operation::Requests(vec![scale]));
-    let mut link = SharedCluster::of_document(&document, RunMoment::START).unwrap();
-    for is_released in [false, true] {
-        link.run.as_mut().unwrap().stable = !is_released;
-        let editor = link.editor(start("budget-percent"), Lang::En).unwrap();
-        assert_eq!(editor.document().scenario.is_partial(), is_released);
-    }
+fn the_forecast_and_the_played_run_leave_the_same_replacement_pending() {
+    let text = include_bytes!("../../../../tests/compat/inputs/cordoned-dump.yaml");
+    let mut opened = Opened::of_state(read_state(Inputs::one("dump.yaml", &text[..])));
+    let pod = opened.source().catalog.find("Pod", "default", "web-b").unwrap();
+    let mut forecast = opened.forecast(&[pod], Cascade::Background);
+    while !forecast.advance(64) {}
+
+    opened.start_deletion(&[pod], Cascade::Background);
+    let mut view = View::Deletion(opened.into());
+    view.seek(usize::MAX);
+    let [forecast, played] = [forecast.world(), &view.world()].map(|world| run(world, "get pods").output);
+    assert_eq!(played.matches("Pending").count(), 1, "{played}");
+    assert_eq!(forecast, played);
 }
 
 #[test]

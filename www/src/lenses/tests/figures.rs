@@ -203,7 +203,7 @@ fn a_rollback_keeps_its_typed_commands_and_simulates_each_run_once() {
 fn the_sample_becomes_a_tree() {
     let mut sitting = Sitting::new(
         Lens::Deletion,
-        Setup::new(Start::of_sample(Sample::BASIC, DEFAULT_MINOR, true).unwrap()),
+        Setup::new(Start::of_sample(Sample::BASIC, DEFAULT_MINOR).unwrap()),
     );
     let target = json!({ "kind": "Deployment", "namespace": "shop", "name": "web", "propagationPolicy": "Foreground" });
     let mut document = sitting.view.editor().document().clone();

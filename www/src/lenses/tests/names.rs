@@ -1,38 +1,9 @@
 //! An action keeps its Pod when the cluster is edited, and when a link of an earlier release is opened.
 
 use super::*;
-use crate::lenses::deletion::model::StoredDrawing;
 use kubeloupe_engine::document::RunMoment;
 use kubeloupe_formats::scenario::pod_names::CreatedPod;
 use std::collections::BTreeMap;
-
-/// Does what `Workbench::restore` does. No name may be approximated.
-pub(super) fn restored(saved: &SavedState, lens: Lens) -> Editor<Setup> {
-    let cluster = || Opened::of_shared(saved.cluster.as_ref().unwrap());
-    let Some((_, state)) = saved.lenses.iter().find(|state| state.0 == lens) else {
-        return cluster().editor;
-    };
-    let open = |start: Result<Option<Start>, String>| {
-        let opened = start.unwrap().map_or_else(cluster, |start| {
-            Opened::of_editor(Editor::new(Document::new(Setup {
-                minor: saved.minor,
-                ..Setup::new(start)
-            })))
-        });
-        opened.open_document()
-    };
-    let editor = match lens {
-        Lens::Nodes => nodes::earlier_editor(open(nodes::earlier_start(state, Lang::En)), state, Lang::En),
-        _ => expectations::earlier_editor(
-            open(expectations::earlier_start(state, Lang::En)),
-            state,
-            Lang::En,
-        ),
-    };
-    let mut editor = editor.unwrap();
-    assert_eq!(keep_released_names(&mut editor, &Value::Null, Lang::En), None);
-    editor
-}
 
 fn reopened(editor: &Editor<Setup>) -> Editor<Setup> {
     let shared = SharedCluster::of_document(editor.document(), editor.moment).unwrap();
@@ -115,25 +86,14 @@ fn assert_released_actions_find_their_pods(recordings: &str) {
             world
         };
 
-        let mut editor = restored(
-            &SavedState::from_link(case["hash"].as_str().unwrap())
-                .unwrap()
-                .unwrap(),
-            lens,
-        );
+        let mut editor = restored(&of_link(case["hash"].as_str().unwrap()));
         let shown = pods(&View::new(lens, editor.clone()).world());
         assert_eq!(Value::from_iter(shown.into_keys()), case["podsAtLink"]);
         assert_eq!(pods(&assert_same_end(editor.clone(), "link")), remaining);
         for (key, text) in case["storage"]["local"].as_object().unwrap() {
-            let stored = match key.rsplit_once('.').unwrap().0 {
-                "kubeloupe.drawing" => StoredDrawing::parse,
-                "kubeloupe.nodes" => StoredDrawing::of_earlier_node_cluster,
-                _ => continue,
-            };
-            assert_same_end(
-                restored(&stored(text.as_str().unwrap()).unwrap().saved, lens),
-                key,
-            );
+            if let Some(stored) = of_key(key, text) {
+                assert_same_end(restored(&stored), key);
+            }
         }
         if editor.document().scenario.authored_file().is_some() {
             let service = json!({ "apiVersion": "v1", "kind": "Service", "metadata": { "namespace": "default", "name": "added" }, "spec": { "selector": { "app": "added" }, "ports": [{ "port": 80 }] } });

@@ -28,7 +28,7 @@ fn written(document: &ClusterDocument, disclosure: Disclosure) -> String {
 }
 
 fn reopened(text: &str) -> Editor<Setup> {
-    let cluster = SavedState::of_text(text).unwrap().cluster.unwrap();
+    let cluster = StoredState::of_text(text).unwrap().saved.cluster.unwrap();
     let dump = || Start::of_state(read_state(Inputs::of_shared(&cluster)));
     cluster
         .editor(cluster.start().unwrap_or_else(dump), Lang::En)
@@ -142,7 +142,7 @@ fn a_reloaded_cluster_is_saved_unchanged_and_its_new_values_get_new_placeholders
     let reloaded = reopened(&first);
     assert!(!is_private(reloaded.document()));
     assert_eq!(written(reloaded.document(), Disclosure::Public), first);
-    let fields = SavedState::of_text(&first).unwrap().omitted_fields();
+    let fields = StoredState::of_text(&first).unwrap().saved.omitted_fields();
     assert!(
         ["annotations", "args", "data", "env"]
             .iter()
@@ -256,7 +256,7 @@ fn everyday_commands_on_a_sample_have_no_private_values() {
         "kubectl taint node zone-a-01 dedicated=db:NoSchedule",
         "kubectl label node zone-a-01 disk=ssd",
     ];
-    let start = Start::of_sample(Sample::BASIC, DEFAULT_MINOR, true).unwrap();
+    let start = Start::of_sample(Sample::BASIC, DEFAULT_MINOR).unwrap();
     let document = typed(opened(start), &commands);
     assert!(
         !is_private(&document),

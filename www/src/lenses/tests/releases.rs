@@ -1,7 +1,7 @@
 //! The links and stored clusters of a release open with the objects that it listed at its prompt.
 
 use super::*;
-use crate::lenses::deletion::model::StoredDrawing;
+use crate::stored::tests::recorded_cases;
 
 /// The cases of one section that have the output of commands, in `listed`.
 fn listed_cases(section: &str) -> Vec<(String, Value)> {
@@ -11,9 +11,9 @@ fn listed_cases(section: &str) -> Vec<(String, Value)> {
     cases
 }
 
-fn open(saved: &SavedState, state: &Value) -> View {
+fn open(stored: &StoredState, state: &Value) -> View {
     let lens = Lens::from_slug(state["screen"].as_str().unwrap_or("deletion")).unwrap();
-    View::new(lens, Opened::of_shared(saved.cluster.as_ref().unwrap()).editor)
+    View::new(lens, restored(stored))
 }
 
 fn assert_same_objects(view: &mut View, state: &Value, name: &str) {
@@ -42,8 +42,7 @@ fn assert_same_objects(view: &mut View, state: &Value, name: &str) {
 #[test]
 fn released_links_open_with_the_same_objects() {
     for (name, case) in listed_cases("links") {
-        let saved = SavedState::from_link(case["hash"].as_str().unwrap());
-        let mut view = open(&saved.unwrap().unwrap(), &case["state"]);
+        let mut view = open(&of_link(case["hash"].as_str().unwrap()), &case["state"]);
         assert_same_objects(&mut view, &case["state"], &name);
     }
 }
@@ -57,15 +56,12 @@ fn released_stored_states_and_saved_clusters_open_with_the_same_objects() {
         let Some(record) = storage["session"]["kubeloupe.state"].as_str() else {
             continue;
         };
-        let saved = SavedState::from_json(&record.parse::<Value>().unwrap()["state"]).unwrap();
+        let saved = StoredState::of_json(record.parse::<Value>().unwrap()["state"].take()).unwrap();
         assert_same_objects(&mut open(&saved, state), state, &name);
         let entries = ["local", "session"].map(|area| storage[area].as_object().unwrap());
         for (key, text) in entries.into_iter().flatten() {
-            if key.starts_with("kubeloupe.drawing.") {
-                let mut view = open(
-                    &StoredDrawing::parse(text.as_str().unwrap()).unwrap().saved,
-                    state,
-                );
+            if let Some(stored) = of_key(key, text) {
+                let mut view = open(&stored, state);
                 view.seek(usize::MAX);
                 assert_same_objects(&mut view, state, &format!("{name}: {key}"));
                 saved_clusters += 1;

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::lenses::deletion::model::StoredDrawing;
+use crate::stored::read_drawing;
 use kubeloupe_engine::document::UserAction;
 
 const PRIVATE_VALUE: &str = "canary";
@@ -43,7 +44,7 @@ fn stored_text(editor: &Editor<Setup>) -> String {
 }
 
 fn reopen(text: &str) -> Editor<Setup> {
-    let shared = StoredDrawing::parse(text).unwrap().saved.cluster.unwrap();
+    let shared = read_drawing(text).unwrap().0.saved.cluster.unwrap();
     shared.editor(shared.start().unwrap(), Lang::En).unwrap()
 }
 
@@ -120,6 +121,6 @@ fn a_stored_cluster_counts_the_objects_that_commands_create() {
         assert!(view.kubectl(command), "{command}");
         view.seek(usize::MAX);
     }
-    let stored = StoredDrawing::parse(&stored_text(&view.editor())).unwrap();
+    let stored = read_drawing(&stored_text(&view.editor())).unwrap().0;
     assert_eq!((stored.object_count, stored.action_count()), (2, 4));
 }

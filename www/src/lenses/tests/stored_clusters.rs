@@ -1,9 +1,8 @@
 //! Each cluster in a released link or in released browser storage opens with its objects and actions, and its objects
 //! meet the same fates. A release's `clusters.json` lists them; see `tests/compat/README.md`.
 
-use super::names::restored;
 use super::*;
-use crate::lenses::deletion::model::StoredDrawing;
+use crate::stored::tests::{recorded_releases, recorded_state};
 use regex_lite::Regex;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -144,7 +143,7 @@ fn describe(action: &Value) -> String {
 }
 
 /// The clusters in the links and the browser storage of a release's `app.json`, by name.
-fn clusters(app: &Value) -> BTreeMap<String, (Lens, SavedState)> {
+fn clusters(app: &Value) -> BTreeMap<String, (Lens, StoredState)> {
     let mut clusters = BTreeMap::new();
     let mut cases = Vec::from_iter(["drawings", "savedCluster"].map(|name| (name.to_owned(), &app[name])));
     for section in ["links", "storage"] {
@@ -163,13 +162,9 @@ fn clusters(app: &Value) -> BTreeMap<String, (Lens, SavedState)> {
         clusters.extend(recorded_state(case).map(|saved| (name.clone(), (lens, saved))));
         let areas = ["local", "session"].map(|area| case["storage"][area].as_object());
         for (key, text) in areas.into_iter().flatten().flatten() {
-            let parse = match key.split('.').nth(1) {
-                Some("drawing") => StoredDrawing::parse,
-                Some("nodes") => StoredDrawing::of_earlier_node_cluster,
-                _ => continue,
-            };
-            let saved = parse(text.as_str().unwrap()).unwrap().saved;
-            clusters.insert(format!("{name}: {key}"), (saved.lens(), saved));
+            clusters.extend(
+                of_key(key, text).map(|stored| (format!("{name}: {key}"), (stored.saved.lens(), stored))),
+            );
         }
     }
     clusters
@@ -220,7 +215,7 @@ fn released_clusters_keep_their_objects_actions_and_fates() {
         let actual = BTreeMap::from_iter(clusters(&app).into_iter().map(|(name, (lens, saved))| {
             // A test's output is only shown if it fails. This names the case of a panic.
             println!("{release}: {name}");
-            (name, Contents::of(lens, restored(&saved, lens)))
+            (name, Contents::of(lens, restored(&saved)))
         }));
         let path = folder.join("clusters.json");
         let is_recording = std::env::var_os("KUBELOUPE_RELEASE").is_some();
@@ -244,9 +239,9 @@ fn comparison_finds_a_lost_object_action_or_fate() {
         .find(|(folder, _)| folder.ends_with("83ed94b2"))
         .unwrap();
     let (lens, saved) = &clusters(&app)["links: drawn-actions"];
-    let whole = Contents::of(*lens, restored(saved, *lens));
+    let whole = Contents::of(*lens, restored(saved));
     let after = |change: &dyn Fn(&mut Editor<Setup>)| {
-        let mut editor = restored(saved, *lens);
+        let mut editor = restored(saved);
         change(&mut editor);
         Contents::of(*lens, editor)
     };

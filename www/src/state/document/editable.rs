@@ -10,7 +10,7 @@ use serde_json::Value;
 use tiny_sort::stable::sort_by_key;
 
 pub struct EditableStart {
-    /// A scenario with `authored: true`, which lists all of its objects and no actions.
+    /// An applied scenario, which lists all of its objects and no actions.
     pub(super) file: Value,
     /// The user's actions. Those of a scenario file become the user's, so that the same failure runs after an edit.
     pub(super) actions: Vec<UserAction>,
@@ -48,7 +48,7 @@ impl EditableStart {
     pub fn write_to(self, document: &mut ClusterDocument) {
         let notes = match &*document.scenario.start {
             Start::Authored(_, notes) => notes.clone(),
-            Start::Observed(_) | Start::Built(_) | Start::File(_) => Vec::new(),
+            Start::Observed(_) | Start::File(_) => Vec::new(),
         };
         document.scenario.start = Start::Authored(self.file, notes).into();
         document.actions = self.actions;

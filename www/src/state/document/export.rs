@@ -68,7 +68,7 @@ pub(super) fn write_actions(document: &ClusterDocument, scenario: Option<&Scenar
 }
 
 /// The scenario's `generatedNames`.
-pub(super) fn kept_names(scenario: &Scenario) -> BTreeMap<String, String> {
+pub fn kept_names(scenario: &Scenario) -> BTreeMap<String, String> {
     let names = &scenario.cluster.names;
     let pairs = scenario.cluster.contents.generated.replacements.iter();
     pairs
@@ -79,9 +79,7 @@ pub(super) fn kept_names(scenario: &Scenario) -> BTreeMap<String, String> {
 /// The actions that a file can have. A fault of a Node that has been removed since would make the file invalid.
 fn readable_actions(document: &ClusterDocument, scenario: Option<&Scenario>) -> Document<()> {
     let mut actions = document.actions.clone();
-    if let Some(scenario) =
-        scenario.filter(|_| matches!(*document.scenario.start, Start::Authored(..) | Start::Built(_)))
-    {
+    if let Some(scenario) = scenario.filter(|_| matches!(*document.scenario.start, Start::Authored(..))) {
         let run =
             Run::without_history(scenario.world(scenario.seed), ()).with_scenario(scenario.clone().into());
         let mut performance = Performance::new(Session::new(run), None);

@@ -1,9 +1,13 @@
-//! A generated cluster that the user has edited: its zones, Pods and budgets. Its serialized form is part of the link format.
+//! A generated cluster that the user has edited: its zones, Pods and budgets. A document holds it as an applied
+//! scenario, in which the Nodes lens recognises it.
 
+use super::Start;
+use super::fields::meta;
+use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::scenario::internal::Topology;
 use kubeloupe_formats::text::Lang;
-use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use tiny_sort::stable::sort;
 
 pub const ZONES: std::ops::RangeInclusive<char> = 'a'..='i';
@@ -12,8 +16,7 @@ pub const MAX_PODS_PER_NODE: u32 = 110;
 const MAX_PODS: u32 = 5_000;
 
 /// Objects have the names that a scenario's `generate` gives them. ReplicaSet `app-N` owns Pod N of each node.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, PartialEq, Debug)]
 pub struct Plan {
     /// Sorted.
     pub nodes: Vec<PlannedNode>,
@@ -22,7 +25,7 @@ pub struct Plan {
     pub toleration_seconds: u32,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct PlannedNode {
     pub zone: char,
     pub number: u32,
@@ -58,6 +61,48 @@ impl Plan {
             budgets: Vec::new(),
             toleration_seconds: topology.toleration_seconds,
         }
+    }
+
+    /// The plan of a generated example, or of a scenario whose objects are exactly those of a plan.
+    pub fn of_start(start: &Start) -> Option<Self> {
+        let Start::Authored(file, _) = start else {
+            return start.preset()?.topology().map(Plan::of);
+        };
+        let objects = file["objects"].as_array().filter(|_| file["zones"].is_null())?;
+        let of_kind = |kind| objects.iter().filter(move |object| object["kind"] == kind);
+        let number = |value: &Value| u32::try_from(value.as_u64()?).ok();
+        let mut pod_counts = BTreeMap::<_, u32>::new();
+        for pod in of_kind("Pod") {
+            *pod_counts.entry(pod["spec"]["nodeName"].as_str()?).or_default() += 1;
+        }
+        let nodes = of_kind("Node").map(|node| {
+            let name = meta(node, "name");
+            let (zone, number) = name.strip_prefix("zone-")?.split_once('-')?;
+            Some(PlannedNode {
+                zone: zone.parse().ok()?,
+                number: number.parse().ok()?,
+                pods: pod_counts.get(name).copied().unwrap_or(0),
+            })
+        });
+        let budgets = of_kind("PodDisruptionBudget").map(|budget| {
+            let app = meta(budget, "name").strip_prefix("app-")?.parse().ok()?;
+            Some((app, number(&budget["spec"]["maxUnavailable"])?))
+        });
+        let toleration =
+            of_kind("Pod").find_map(|pod| number(&pod["spec"]["tolerations"][0]["tolerationSeconds"]));
+        let plan = Plan {
+            nodes: nodes.collect::<Option<_>>()?,
+            budgets: budgets.collect::<Option<_>>()?,
+            toleration_seconds: toleration.unwrap_or(Topology::default().toleration_seconds),
+        };
+        (plan.check(Lang::En).is_ok() && plan.objects() == *objects).then_some(plan)
+    }
+
+    /// Replaces the objects of an applied scenario.
+    pub fn write_to(&self, file: &mut Value) {
+        file["objects"] = self.objects().into();
+        // Each heartbeat takes steps.
+        file["maxSteps"] = Limit::Steps.default_value().into();
     }
 
     /// The first ReplicaSet without a budget.
@@ -109,7 +154,7 @@ impl Plan {
     }
 
     /// The manifests of the Nodes, ReplicaSets, Pods and PodDisruptionBudgets.
-    pub fn objects(&self) -> Value {
+    fn objects(&self) -> Vec<Value> {
         let ready = json!([{ "type": "Ready", "status": "True" }]);
         let tolerations = ["not-ready", "unreachable"].map(|taint| {
             json!({ "key": format!("node.kubernetes.io/{taint}"), "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": self.toleration_seconds })
@@ -143,18 +188,7 @@ impl Plan {
                 "spec": { "maxUnavailable": budget.1, "selector": { "matchLabels": labels } },
             })));
         }
-        objects.into()
-    }
-
-    pub fn object_count(&self) -> usize {
-        let pods = self
-            .nodes
-            .iter()
-            .map(|node| node.pods as usize)
-            .fold(0, usize::saturating_add);
-        [self.nodes.len(), self.app_count() as usize, self.budgets.len()]
-            .into_iter()
-            .fold(pods, usize::saturating_add)
+        objects
     }
 
     pub fn app_count(&self) -> u32 {

@@ -20,15 +20,8 @@ pub struct Settings {
     pub schedule: Option<String>,
     /// Whether only the objects of a scenario file are used.
     pub omits_file_actions: bool,
-    /// The scenario's `generatedNames`, in a document that has placeholders or that an earlier release has saved.
+    /// The scenario's `generatedNames`, with which Pods keep their names.
     pub generated_names: BTreeMap<String, String>,
-    /// Whether an earlier release has saved actions that depend on a lens simulating only a part of a dump.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub is_partial: bool,
-    /// Whether a dump resumes at the first action. In the documents of earlier releases, it stays as it was found for as
-    /// long as a forecast covers the actions.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub resumes: bool,
     /// The manifests that the user has written or pasted at the prompt, by file name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub files: BTreeMap<String, Vec<Value>>,

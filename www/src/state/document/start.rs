@@ -1,7 +1,7 @@
 //! How the cluster of a document starts.
 
 use super::fields::remove_fields;
-use super::{CollectorFlag, Plan, Settings};
+use super::{CollectorFlag, Settings};
 use crate::cluster::Sample;
 use crate::state::scenario::{ExampleScenario, Preset, ScenarioSource};
 use kubeloupe_core::analyse::Cascade;
@@ -12,7 +12,6 @@ use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_engine::figure::Positions;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::scenario::internal::read_expanded;
 use kubeloupe_formats::text::Lang;
@@ -45,12 +44,10 @@ pub struct Setup {
 
 #[derive(Debug)]
 pub enum Start {
-    /// A dump or a live cluster, as it was found. The edited objects of a long-form scenario start like this too.
+    /// A dump or a live cluster, as it was found. The edited objects of a listed scenario start like this too.
     Observed(Box<InitialState>),
-    /// A scenario with `authored: true` and without actions, and what was skipped in the files that it was read from.
+    /// An applied scenario without actions, and what was skipped in the files that it was read from.
     Authored(Value, Vec<Note>),
-    /// An edited example of the Nodes lens, or a cluster that an earlier release built there. It is authored too.
-    Built(Plan),
     File(ScenarioSource),
 }
 
@@ -60,7 +57,7 @@ impl Start {
         Start::of_authored_file(authored_file(state, file))
     }
 
-    /// The objects of a scenario with `authored: true`.
+    /// The objects of an applied scenario.
     pub fn of_authored_file(mut file: Value) -> Self {
         if let Some(fields) = file.as_object_mut() {
             fields.retain(|key, value| !value.is_null() && key != "actions");
@@ -68,7 +65,7 @@ impl Start {
         Start::Authored(file, Vec::new())
     }
 
-    /// A drawing of an earlier release becomes authored. Any other state is observed.
+    /// A state whose objects are all drawn is applied. Any other state is observed.
     pub fn of_state(state: InitialState) -> Self {
         match state.is_drawing() {
             true => Start::authored(&state, Value::Null),
@@ -84,10 +81,10 @@ impl Start {
         )
     }
 
-    /// A sample that was written by hand. The others are dumps. In released links and in elements, it has no zones.
-    pub fn of_sample(sample: Sample, minor: u32, has_zones: bool) -> Option<Self> {
+    /// A sample that was written by hand. The others are dumps.
+    pub fn of_sample(sample: Sample, minor: u32) -> Option<Self> {
         let mut list: Value = serde_json::from_str(sample.json.filter(|_| sample == Sample::BASIC)?).ok()?;
-        // Released links read the file as a dump, which needs a spec to simulate the ReplicaSet. Here, it is drawn.
+        // The Deployment controller completes a ReplicaSet that is drawn.
         for set in list["items"]
             .as_array_mut()?
             .iter_mut()
@@ -96,15 +93,25 @@ impl Start {
             set.as_object_mut()?.remove("spec");
         }
         let mut file = json!({
-            "kubeloupe": "v1", "title": sample.name, "kubernetes": format!("1.{minor}"), "authored": true, "objects": list["items"].take(),
+            "kubeloupe": "v2", "title": sample.name, "kubernetes": format!("1.{minor}"), "zones": DEFAULT_ZONE_COUNT, "objects": list["items"].take(),
         });
-        if has_zones {
-            file["zones"] = DEFAULT_ZONE_COUNT.into();
-            for object in file["objects"].as_array_mut()? {
-                remove_fields(object, "/spec", &["nodeName"]);
-            }
+        for object in file["objects"].as_array_mut()? {
+            remove_fields(object, "/spec", &["nodeName"]);
         }
         Some(Start::of_authored_file(file))
+    }
+
+    /// The default sample, with its Pods on a Node that does not exist.
+    #[cfg(test)]
+    pub fn sample_without_nodes() -> Self {
+        let start = Start::of_sample(Sample::BASIC, DEFAULT_MINOR).unwrap();
+        let mut file = Setup::new(start).authored_file().unwrap();
+        file["zones"].take();
+        let objects = file["objects"].as_array_mut().unwrap().iter_mut();
+        for pod in objects.filter(|object| object["kind"] == "Pod") {
+            pod["spec"]["nodeName"] = "node-1".into();
+        }
+        Start::of_authored_file(file)
     }
 
     pub fn is_example(&self) -> bool {
@@ -142,7 +149,6 @@ impl Setup {
     /// A new document. `has_table` is set for the user's own files, which open with the table of zones.
     pub fn opened(start: Start, has_table: bool) -> Self {
         let mut setup = Setup::new(start);
-        setup.settings.resumes = matches!(*setup.start, Start::Observed(_));
         setup.settings.nodes.table = has_table;
         setup
     }
@@ -177,13 +183,10 @@ impl Setup {
         })
     }
 
-    /// The scenario of a drawing, of manifests or of a built cluster.
+    /// The scenario of a drawing or of manifests.
     pub fn authored_file(&self) -> Option<Value> {
         let mut file = match &*self.start {
             Start::Authored(file, _) => file.clone(),
-            Start::Built(plan) => {
-                json!({ "kubeloupe": "v1", "authored": true, "maxSteps": Limit::Steps.default_value(), "objects": plan.objects() })
-            }
             Start::Observed(_) | Start::File(_) => return None,
         };
         self.minor
@@ -196,6 +199,15 @@ impl Setup {
             .as_ref()
             .inspect(|names| file["controllers"] = json!(names));
         Some(file)
+    }
+
+    /// Whether its objects are applied to an empty cluster.
+    pub fn is_applied(&self) -> bool {
+        match &*self.start {
+            Start::Observed(_) => false,
+            Start::Authored(..) => true,
+            Start::File(file) => file.expanded().is_some_and(|file| is_applied(&file)),
+        }
     }
 
     /// An observed state with the chosen version and controllers.
@@ -212,6 +224,7 @@ impl Setup {
         if let Some(controllers) = self.settings.controller_set() {
             state.config = Config {
                 silent_nodes: state.config.silent_nodes,
+                nodes: state.config.nodes,
                 unconfirmed_pods: state.config.unconfirmed_pods,
                 guessed_owners: state.config.guessed_owners,
                 finalizer_controllers: state.config.finalizer_controllers,
@@ -234,7 +247,7 @@ impl Setup {
     /// Whether the Nodes and Expectations lenses simulate only the objects that they show.
     pub fn is_partial(&self) -> bool {
         matches!(&*self.start, Start::Observed(state)
-            if self.settings.is_partial || state.objects.len() > MAX_WHOLE_OBJECTS || !state.config.is_snapshot())
+            if state.objects.len() > MAX_WHOLE_OBJECTS || !state.config.is_snapshot())
     }
 
     /// The scenario of an observed cluster, unless it [is partial](Setup::is_partial).
@@ -277,14 +290,14 @@ impl Setup {
     pub fn written(&self) -> Option<(InitialState, Value)> {
         let opened = self.file();
         let mut file = self.authored_file().or_else(|| opened.as_ref()?.expanded())?;
+        is_applied(&file).then_some(())?;
         let fields = file.as_object_mut()?;
-        fields.remove("authored").filter(|value| *value == true)?;
         fields.remove("actions");
 
         let mut unstarted = fields.clone();
         unstarted.remove("settle");
+        unstarted.insert("start".into(), "listed".into());
         unstarted.remove("zones");
-        unstarted.entry("controllers").or_insert(json!(["*"]));
         let source = ScenarioSource {
             files: opened.map(|file| file.files).unwrap_or_default(),
             ..ScenarioSource::of_value(&unstarted.into())
@@ -311,11 +324,15 @@ pub(super) fn authored_file(state: &InitialState, mut file: Value) -> Value {
     ] {
         file[key] = written[key].take();
     }
-    file["authored"] = true.into();
     if let Some(fields) = file.as_object_mut() {
         fields.retain(|_, value| !value.is_null());
     }
     file
+}
+
+/// Whether the objects of a scenario are applied to an empty cluster.
+pub fn is_applied(file: &Value) -> bool {
+    file["snapshot"] != true && file["start"] != "listed"
 }
 
 /// The version that a scenario file states, or else the default.

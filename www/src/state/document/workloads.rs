@@ -191,7 +191,7 @@ fn read_manifest(workload: &ObjectRef, text: &str, minor: u32, lang: Lang) -> Re
         .filter(|manifest| trees.is_empty() && is_manifest_of(manifest, workload));
     let mut manifest = manifest.ok_or_else(|| tr!(lang, nodes_manifest_identity, workload = name))?;
     manifest["metadata"]["namespace"] = workload.namespace.as_str().into();
-    let alone = json!({ "kubeloupe": "v1", "kubernetes": format!("1.{minor}"), "authored": true, "settle": false, "objects": [manifest] }).to_string();
+    let alone = json!({ "kubeloupe": "v2", "kubernetes": format!("1.{minor}"), "settle": false, "objects": [manifest] }).to_string();
     let scenario = read_scenario(
         Source {
             name: "",

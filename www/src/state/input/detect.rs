@@ -7,8 +7,8 @@ use crate::state::{ScenarioSource, SharedCluster};
 use kubeloupe_core::versions::SUPPORTED_MINORS;
 use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::files_needed;
 use kubeloupe_formats::scenario::internal::has_tree_or_steps;
+use kubeloupe_formats::scenario::{files_needed, v1};
 use kubeloupe_formats::versions::parse_minor;
 use serde_json::Value;
 
@@ -35,8 +35,7 @@ impl Inputs {
             .filter(|other| !std::ptr::eq(*other, file))
             .collect();
         if others.is_empty()
-            && let Ok(scenario) = serde_json::from_str(text)
-            && is_planned_deletion(&scenario)
+            && let Some(scenario) = text.parse().ok().and_then(planned_deletion)
         {
             return Some(DetectedScenario::Deletion(Box::new(SharedCluster::of_scenario(
                 scenario,
@@ -67,8 +66,6 @@ impl Inputs {
                 .map(|other| (other.name.clone(), other.bytes.to_vec()))
                 .collect(),
             minor: None,
-            reconcilers: true,
-            random_taint_order: true,
             framing: None,
             is_built_in: false,
         }))
@@ -119,13 +116,21 @@ pub(super) fn is_scenario_text(name: &str, text: &str) -> bool {
         .any(|line| !line.starts_with([' ', '{']) && says(line))
 }
 
+/// The scenario in today's version, if it only plans a deletion in a dump, or in a cluster with the default controllers.
+fn planned_deletion(mut scenario: Value) -> Option<Value> {
+    let has_default_start = scenario["controllers"].is_null() && scenario["start"].is_null();
+    v1::migrate(&mut scenario);
+    let can_be_read = scenario["kubeloupe"] == "v2" && (has_default_start || scenario["snapshot"] == true);
+    (can_be_read && is_planned_deletion(&scenario)).then_some(scenario)
+}
+
 /// Whether a scenario only deletes some of its objects at time 0, all with one policy.
 fn is_planned_deletion(scenario: &Value) -> bool {
     const FIELDS: [&str; 12] = [
-        "resume",
+        "start",
         "imported",
         "zones",
-        "authored",
+        "nodes",
         "snapshot",
         "controllers",
         "kubeloupe",
@@ -158,7 +163,8 @@ fn is_planned_deletion(scenario: &Value) -> bool {
     };
     let is_minor = |version| parse_minor(version).is_some_and(|minor| SUPPORTED_MINORS.contains(&minor));
     known(&FIELDS, scenario)
-        && (is_snapshot || scenario["snapshot"].is_null() && scenario["controllers"].is_null())
+        && (scenario["nodes"].is_null() || known(&["taintDuringPass"], &scenario["nodes"]))
+        && (is_snapshot || scenario["snapshot"].is_null())
         && !objects.is_empty()
         && (scenario["kubernetes"].is_null() || scenario["kubernetes"].as_str().is_some_and(is_minor))
         && actions.iter().all(|action| {

@@ -27,7 +27,7 @@ pub struct Inputs {
     pub epoch: Option<Epoch>,
     /// The scenario of a link or a drawing, whose objects are the only file. Null for other inputs.
     pub scenario: Value,
-    /// The controllers to run on a snapshot. `None` for a drawing, and for anything that release 0.1.0 saved.
+    /// The controllers to run on a snapshot. `None` for a listed cluster.
     pub controllers: Option<ControllerSet>,
     /// A sample that is not downloaded yet. Once it is, it becomes the only file.
     pub missing_sample: Option<Sample>,
@@ -102,10 +102,7 @@ impl Inputs {
     /// The objects of a link.
     pub fn of_shared(shared: &SharedCluster) -> Self {
         if let Some(sample) = shared.sample() {
-            return Inputs {
-                controllers: snapshot_controllers(&shared.scenario),
-                ..Inputs::of_sample(sample)
-            };
+            return Inputs::of_sample(sample);
         }
         let title = shared.scenario["title"].as_str().unwrap_or_default();
         let list = json!({ "apiVersion": "v1", "kind": "List", "items": shared.scenario["objects"] });

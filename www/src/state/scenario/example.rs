@@ -28,8 +28,7 @@ impl ExampleScenario {
 
     /// The built-in scenario that a file equals, with the language of its title.
     pub fn of_scenario_file(scenario_file: &ScenarioSource) -> Option<(Self, Lang)> {
-        let mut all = Self::all()
-            .flat_map(|lesson| Lang::ALL.map(|lang| (lesson, lang)));
+        let mut all = Self::all().flat_map(|lesson| Lang::ALL.map(|lang| (lesson, lang)));
         all.find(|(lesson, lang)| {
             *scenario_file
                 == ScenarioSource {
@@ -50,8 +49,7 @@ impl ExampleScenario {
     /// The scenario, with its title in this language.
     pub fn scenario_file(self, language: Lang) -> ScenarioSource {
         let title = self.title(language);
-        let text =
-            Example::find(self.slug).map_or(include_str!("queue.yaml"), |example| example.text);
+        let text = Example::find(self.slug).map_or(include_str!("queue.yaml"), |example| example.text);
         ScenarioSource::new(&title, &text.replacen(&self.title(Lang::En), &title, 1))
     }
 }

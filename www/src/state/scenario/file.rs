@@ -21,11 +21,6 @@ pub struct ScenarioSource {
     pub files: Rc<[(String, Vec<u8>)]>,
     /// Overrides the file's version.
     pub minor: Option<u32>,
-    /// Whether the reconcilers that the file selects run. Links and stored data of release 0.1.0 count steps without them.
-    pub reconcilers: bool,
-    /// Whether a random schedule varies `taintDuringPass`. It is off for share links without this field, so
-    /// that their step numbers stay valid.
-    pub random_taint_order: bool,
     /// What the pictures omit, if the scenario comes from a lesson. Links and saved files do not have it.
     pub framing: Option<Rc<Framing>>,
     /// Whether it is the scenario of a built-in lesson, which holds none of the user's data.
@@ -40,8 +35,6 @@ impl ScenarioSource {
             text: text.into(),
             files: [].into(),
             minor: None,
-            reconcilers: true,
-            random_taint_order: true,
             framing: None,
             is_built_in: false,
         }
@@ -52,7 +45,7 @@ impl ScenarioSource {
         Self::new(file["title"].as_str().unwrap_or_default(), &file.to_string())
     }
 
-    /// The file as JSON in the long form, without `until`, `expect` and `lesson`.
+    /// The file as JSON, without `until`, `expect` and `lesson`.
     pub fn expanded(&self) -> Option<Value> {
         let text = self.written();
         let source = Text {
@@ -120,7 +113,8 @@ impl ScenarioSource {
         for (name, bytes) in self.files.iter() {
             files.insert(name.clone(), std::str::from_utf8(bytes).ok()?.into());
         }
-        let mut written = json!({ "name": &*self.name, "text": &*self.text, "files": files, "minor": self.minor, "reconcilers": self.reconcilers, "randomTaintOrder": self.random_taint_order });
+        let mut written =
+            json!({ "name": &*self.name, "text": &*self.text, "files": files, "minor": self.minor });
         if self.is_built_in {
             written["builtIn"] = true.into();
         }
@@ -134,8 +128,6 @@ impl ScenarioSource {
             name: value["name"].as_str()?.into(),
             text: value["text"].as_str()?.into(),
             files: files.collect::<Option<Vec<_>>>()?.into(),
-            reconcilers: value["reconcilers"] == true,
-            random_taint_order: value["randomTaintOrder"] == true,
             framing: None,
             is_built_in: value["builtIn"] == true,
             minor: value["minor"]
@@ -152,7 +144,6 @@ impl ScenarioSource {
             bytes: text.as_bytes(),
         });
         Some(ScenarioSource {
-            reconcilers: true,
             framing: lesson.and_then(Framing::of_lesson).map(Rc::new),
             ..Self::of_json(value)?
         })

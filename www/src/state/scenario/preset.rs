@@ -20,9 +20,7 @@ impl Preset {
         let examples = [Lens::Nodes, Lens::Expectations]
             .into_iter()
             .flat_map(Example::for_lens);
-        examples.map(|example| Preset {
-            example,
-        })
+        examples.map(|example| Preset { example })
     }
 
     /// The presets that a lens offers. The first is its default.

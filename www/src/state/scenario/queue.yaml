@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: Thirty Pods fill attemptToDelete
 flags: { concurrent-gc-syncs: 2 }
 latency: { api: 100ms }

@@ -1,4 +1,4 @@
-//! The state that the Hash lens saves and restores. In earlier releases, Nodes and Expectations had one too.
+//! The state that the Hash lens saves and restores.
 
 use crate::state::ScenarioSource;
 

@@ -1,7 +1,7 @@
 //! The encoding of links.
 
-use super::{SavedState, SharedPosition, SharedRun};
-use crate::state::{Plan, ScenarioSource};
+use super::{SavedState, SharedRun};
+use crate::state::ScenarioSource;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use flate2::Compression;
@@ -22,8 +22,8 @@ pub const MAX_LINK_CHARS: usize = 32_000;
 /// The maximum size of a link's content after decompression.
 const MAX_CONTENT_BYTES: u64 = 16 << 20;
 
-/// The prefix of new links.
-const PREFIX: &str = "#v4/";
+/// The number in the prefix of a link, and in the field `format` of stored content.
+pub const FORMAT: u32 = 5;
 
 /// The document in a link.
 #[derive(Clone, PartialEq, Debug)]
@@ -34,13 +34,11 @@ pub struct SharedCluster {
     pub scenario_file: Option<ScenarioSource>,
     /// The time that becomes virtual time 0. By default, the newest among the objects.
     pub epoch: Option<Epoch>,
-    pub saved_position: SharedPosition,
+    /// The policy of the planned deletion.
+    pub cascade: Cascade,
     /// Where the user put the picture's boxes.
     pub positions: Positions,
-    /// The cluster that was built in the Nodes lens. `scenario` then has only the title and the planned deletion.
-    pub plan: Option<Plan>,
-    /// The links of earlier releases do not have it.
-    pub run: Option<SharedRun>,
+    pub run: SharedRun,
 }
 
 impl SharedCluster {
@@ -55,9 +53,8 @@ impl SharedCluster {
         };
         SharedCluster {
             epoch: None,
-            saved_position: SharedPosition::before_playback(cascade),
-            plan: None,
-            run: None,
+            cascade,
+            run: SharedRun::default(),
             scenario,
             scenario_file: None,
             positions: Positions::default(),
@@ -97,21 +94,30 @@ pub enum LinkError {
 impl SavedState {
     /// The URL fragment of a link: the prefix, then the deflated JSON in base64url.
     pub fn to_link(&self) -> Result<String, LinkError> {
-        let content = self.to_json().ok_or(LinkError::Unsupported)?;
-        pack_link(PREFIX, &content.to_string())
+        let mut content = self.to_json().ok_or(LinkError::Unsupported)?;
+        content.as_object_mut().and_then(|fields| fields.remove("format"));
+        pack_link(&format!("#v{FORMAT}/"), &content.to_string())
     }
+}
 
-    /// Parses a URL fragment. Returns `None` if it is not a link.
-    pub fn from_link(fragment: &str) -> Option<Result<Self, LinkError>> {
-        let Some(packed) = [PREFIX, "#v3/", "#v2/", "#v1/"]
-            .iter()
-            .find_map(|prefix| fragment.strip_prefix(prefix))
-        else {
-            let version = fragment.strip_prefix("#v")?.split('/').next()?;
-            return version.parse().ok().map(|version| Err(LinkError::Newer(version)));
-        };
-        Some(unpack(packed).ok_or(LinkError::Broken))
+/// The JSON in a URL fragment, with the number of its format. Returns `None` if the fragment is not a link.
+pub fn link_content(fragment: &str) -> Option<Result<Value, LinkError>> {
+    let rest = fragment.strip_prefix("#v")?;
+    let (format, packed) = rest.split_once('/').unwrap_or((rest, ""));
+    let format: u32 = format.parse().ok()?;
+    if format > FORMAT {
+        return Some(Err(LinkError::Newer(format)));
     }
+    let content = unpack_text(packed).and_then(|text| text.parse().ok());
+    Some(
+        content
+            .filter(Value::is_object)
+            .ok_or(LinkError::Broken)
+            .map(|mut content| {
+                content["format"] = format.into();
+                content
+            }),
+    )
 }
 
 /// A URL fragment: the prefix, then the deflated text in base64url.
@@ -125,10 +131,6 @@ pub fn pack_link(prefix: &str, text: &str) -> Result<String, LinkError> {
         return Err(LinkError::TooLong);
     }
     Ok(link)
-}
-
-fn unpack(packed: &str) -> Option<SavedState> {
-    SavedState::from_json(&serde_json::from_str(&unpack_text(packed)?).ok()?)
 }
 
 /// The text that [`pack_link`] wrote after the prefix.
@@ -158,39 +160,36 @@ pub fn link(shared: &SharedCluster) -> Result<String, LinkError> {
 
 #[cfg(test)]
 pub fn read_link(fragment: &str) -> Option<Result<SharedCluster, LinkError>> {
-    Some(SavedState::from_link(fragment)?.map(|saved| saved.cluster.expect("a Deletion link")))
+    Some(link_content(fragment)?.map(|content| SavedState::from_json(&content).unwrap().cluster.unwrap()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use kubeloupe_core::object::Time;
     use kubeloupe_core::sim::Schedule;
     use kubeloupe_engine::document::{Operation, UserAction};
     use serde_json::json;
 
     fn shared(title: &str) -> SharedCluster {
         SharedCluster {
-            scenario: json!({ "kubeloupe": "v1", "title": title, "objects": [] }),
+            scenario: json!({ "kubeloupe": "v2", "title": title, "objects": [] }),
             scenario_file: None,
-            plan: None,
-            run: Some(SharedRun::default()),
             positions: Positions::default(),
             epoch: Some(Epoch {
                 unix_s: 1_800_000_000,
             }),
-            saved_position: SharedPosition {
-                deletes: true,
-                cascade: Cascade::Orphan,
-                schedule: Schedule::Random,
-                step: Some(12),
-                chosen: vec![
-                    UserAction::at_step(3, Operation::Choice("restart controllers".to_owned())),
-                    UserAction::at_step(5, Operation::Schedule(Schedule::Fair)),
-                    UserAction::at_step(
-                        9,
+            cascade: Cascade::Orphan,
+            run: SharedRun {
+                actions: Vec::from(
+                    [
+                        Operation::Choice("restart controllers".to_owned()),
+                        Operation::Schedule(Schedule::Fair),
                         Operation::Requests(vec![json!({ "delete": { "kind": "Pod" } })]),
-                    ),
-                ],
+                    ]
+                    .map(|operation| UserAction::after(Time::from_secs(3), operation)),
+                ),
+                ..SharedRun::default()
             },
         }
     }
@@ -200,7 +199,7 @@ mod tests {
         let shared = shared("a <title> with “quotes” 与中文");
         let link = link(&shared).unwrap();
         assert!(
-            link.starts_with("#v4/") && link.bytes().all(|byte| byte.is_ascii_graphic()),
+            link.starts_with("#v5/") && link.bytes().all(|byte| byte.is_ascii_graphic()),
             "{link}"
         );
         assert_eq!(read_link(&link), Some(Ok(shared)));
@@ -223,7 +222,7 @@ mod tests {
         }
         assert_eq!(read_link("#v1/%%%"), Some(Err(LinkError::Broken)));
         assert_eq!(read_link("#/nodes"), None);
-        assert_eq!(read_link("#v5/abc"), Some(Err(LinkError::Newer(5))));
+        assert_eq!(read_link("#v6/abc"), Some(Err(LinkError::Newer(6))));
         assert_eq!(read_link("#v17"), Some(Err(LinkError::Newer(17))));
         assert_eq!(read_link("#version"), None);
         assert_eq!(read_link("#v99999999999/abc"), None);

@@ -1,9 +1,9 @@
 //! Converts between the open document and the cluster in a link.
 
-use super::{LinkError, SharedCluster, SharedPosition};
+use super::{LinkError, SharedCluster};
 use crate::cluster::{ObjectId, Source};
 use crate::state::document::MAX_SHARED_OBJECTS;
-use crate::state::document::{ClusterDocument, Settings, Setup, Start, keep_released_names};
+use crate::state::document::{ClusterDocument, Settings, Setup, Start, is_applied};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::Time;
@@ -20,8 +20,6 @@ pub struct SharedRun {
     pub settings: Settings,
     pub actions: Vec<UserAction>,
     pub moment: RunMoment,
-    /// Whether the actions were taken in a cluster with stable names. Release 0.1.3 did not write this field.
-    pub stable: bool,
 }
 
 impl Default for SharedRun {
@@ -30,7 +28,6 @@ impl Default for SharedRun {
             settings: Settings::default(),
             actions: Vec::new(),
             moment: RunMoment::START,
-            stable: false,
         }
     }
 }
@@ -40,13 +37,11 @@ impl SharedCluster {
         let setup = &document.scenario;
         let mut shared = SharedCluster {
             positions: setup.positions.clone(),
-            saved_position: SharedPosition::before_playback(Cascade::Background),
-            run: Some(SharedRun {
+            run: SharedRun {
                 settings: setup.settings.clone(),
                 actions: document.actions.clone(),
                 moment,
-                stable: !document.actions.is_empty(),
-            }),
+            },
             ..SharedCluster::of_scenario(Value::Null)
         };
         match &*setup.start {
@@ -59,9 +54,6 @@ impl SharedCluster {
                     (state.to_scenario(&[], Cascade::Background), Some(state.epoch));
             }
             Start::Authored(..) => shared.scenario = setup.authored_file().unwrap_or_default(),
-            Start::Built(plan) => {
-                (shared.plan, shared.scenario) = (Some(plan.clone()), json!({ "title": setup.title }))
-            }
             Start::File(_) => shared.scenario_file = setup.file(),
         }
         Ok(shared)
@@ -69,7 +61,7 @@ impl SharedCluster {
 
     /// Adds the deletion that is previewed.
     pub fn set_preview(&mut self, source: &Source, targets: &[ObjectId], cascade: Cascade) {
-        self.saved_position.cascade = cascade;
+        self.cascade = cascade;
         let keys = targets
             .iter()
             .filter_map(|&id| Some(source.catalog.get(id).object.as_ref()?.key()));
@@ -88,57 +80,29 @@ impl SharedCluster {
             .collect()
     }
 
-    /// Whether it shows a forecast or a run, or is a file. Other controllers would change those.
-    pub fn has_result(&self) -> bool {
-        let has_targets = self.scenario["actions"]
-            .as_array()
-            .is_some_and(|actions| !actions.is_empty());
-        has_targets || self.saved_position.step.is_some() || self.run.is_some() || self.epoch.is_none()
-    }
-
     /// How the cluster starts, or `None` if its objects must be read as a dump.
     pub fn start(&self) -> Option<Start> {
-        let authored = || match self.sample() {
-            _ if self.scenario["authored"] != true => None,
-            Some(sample) => Start::of_sample(sample, self.minor()?, !self.scenario["zones"].is_null()),
-            None => Some(Start::of_authored_file(self.scenario.clone())),
-        };
-        let file = self.scenario_file.clone().map(Start::File);
-        file.or_else(|| self.plan.clone().map(Start::Built))
-            .or_else(authored)
-    }
-
-    /// See [`keep_released_names`]. `editor` comes from [`Self::editor`].
-    pub fn upgrade(&self, editor: &mut Editor<Setup>, lang: Lang) -> Option<String> {
-        self.run.as_ref().filter(|run| !run.stable)?;
-        keep_released_names(editor, &self.scenario["actions"], lang)
+        match (&self.scenario_file, self.sample()) {
+            (Some(file), _) => Some(Start::File(file.clone())),
+            (None, Some(sample)) => Start::of_sample(sample, self.minor()?),
+            (None, None) => {
+                is_applied(&self.scenario).then(|| Start::of_authored_file(self.scenario.clone()))
+            }
+        }
     }
 
     /// The document with this start. The error is the cause of a rejection, as a sentence.
     pub fn editor(&self, start: Start, lang: Lang) -> Result<Editor<Setup>, String> {
         let SharedRun {
-            mut settings,
+            settings,
             actions,
             moment,
-            stable,
-        } = self.run.clone().unwrap_or_default();
-        self.plan.as_ref().map_or(Ok(()), |plan| plan.check(lang))?;
+        } = self.run.clone();
         let has_invalid_time = actions.iter().any(|action| action.time() < Time::START);
         if let Some(name) = settings.invalid_field().or(has_invalid_time.then_some("actions")) {
             return Err(tr!(lang, share_invalid_option, name = name));
         }
-        // With its Deployment, a ReplicaSet would not keep the size that the user gave it.
-        let scales_set = actions
-            .iter()
-            .flat_map(UserAction::requests)
-            .any(|entry| entry["scale"]["kind"] == "ReplicaSet");
-        settings.is_partial |= !stable && scales_set && matches!(start, Start::Observed(_));
-        let title = self.scenario["title"]
-            .as_str()
-            .filter(|_| self.plan.is_some())
-            .map(str::to_owned);
         let scenario = Setup {
-            title,
             positions: self.positions.clone(),
             settings,
             ..Setup::new(start)
@@ -149,10 +113,17 @@ impl SharedCluster {
     }
 }
 
-/// The controllers of a snapshot that the app wrote. `None` if it is no snapshot or the selection is invalid.
+/// The controllers of a snapshot. `None` if the scenario is no snapshot or the selection is invalid.
 pub fn snapshot_controllers(scenario: &Value) -> Option<ControllerSet> {
-    let names = scenario["controllers"]
-        .as_array()
-        .filter(|_| scenario["snapshot"] == true)?;
-    ControllerSet::from_names(names.iter().map(|name| name.as_str().unwrap_or_default())).ok()
+    match &scenario["controllers"] {
+        _ if scenario["snapshot"] != true => None,
+        Value::Null => Some(ControllerSet::all()),
+        names => ControllerSet::from_names(
+            names
+                .as_array()?
+                .iter()
+                .map(|name| name.as_str().unwrap_or_default()),
+        )
+        .ok(),
+    }
 }

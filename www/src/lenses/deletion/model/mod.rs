@@ -28,7 +28,8 @@ pub use kubeloupe_engine::document::initial::{
     kind_choices,
 };
 pub use menu_action::{MenuAction, TAINT_KEY, owner_of};
+pub use scenario_action::fix_action;
 pub use session::DeletionSession;
 #[cfg(test)]
-pub use tests::{Opened, opened_full_dump, opened_sample, read_state};
+pub use tests::{Opened, opened_full_dump, opened_sample, read_state, start_of};
 pub use workspace::{RevisedForecast, RevisionRun, Workspace};

@@ -31,8 +31,6 @@ pub(super) enum RunStart {
     File,
     /// The cluster at rest, and a first action that is a deletion with a forecast.
     Deletion,
-    /// Like `Deletion`, but another action has taken the deletion's place, as in some links of earlier releases.
-    ReplacedDeletion,
     /// The cluster at rest.
     Rest,
 }
@@ -89,7 +87,7 @@ impl DeletionSession {
     }
 
     /// Simulates until `find` returns a position, and moves there.
-    pub(super) fn reach(&mut self, find: impl Fn(&Self) -> Option<usize>) -> Result<(), HistoryError> {
+    pub fn reach(&mut self, find: impl Fn(&Self) -> Option<usize>) -> Result<(), HistoryError> {
         while find(self).is_none() && !self.run_ahead(8)? {}
         let position = find(self).unwrap_or(usize::MAX);
         self.seek(position)

@@ -13,7 +13,8 @@ mod reading;
 mod workspace;
 
 pub use drawing::{
-    DrawingContent, DrawingState, DrawingStorage, MAX_TITLE_CHARS, SavedDrawing, open_drawing,
+    DrawingContent, DrawingState, DrawingStorage, MAX_TITLE_CHARS, OpenDrawing, SavedDrawing, open_drawing,
+    set_open_drawing,
 };
 pub use forecast::{ForecastState, PolicyForecasts};
 pub use hooks::{

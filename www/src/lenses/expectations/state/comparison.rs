@@ -297,7 +297,8 @@ impl Comparison {
         self.session.runs()[run].recorder.samples[self.session.run_position(run, position)]
     }
 
-    pub(super) fn requests(&self, action: &MenuAction) -> Vec<Value> {
+    /// The entries of a scenario's `actions` that a menu action stands for at the shown step.
+    pub fn requests(&self, action: &MenuAction) -> Vec<Value> {
         let run = self.session.primary();
         let pods = self
             .scenes()

@@ -5,7 +5,7 @@ use kubeloupe_core::sim::World;
 use kubeloupe_engine::workloads::Scene;
 use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::wire::selector;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use serde_json::{Map, Value, json};
 
 /// The most replicas that the user can ask for.
@@ -15,10 +15,7 @@ pub const MAX_REPLICAS: i32 = 1_000;
 const QUOTA_NAME: &str = "pods";
 
 /// A change to both runs. A Pod is given by its index among the active ones, because each run generates its own names.
-///
-/// The links of earlier releases have its serialized form.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub enum MenuAction {
     LoseAdd,
     LoseDeletion,
@@ -27,11 +24,7 @@ pub enum MenuAction {
     Relist,
     Restart,
     /// Creates, changes or deletes the ResourceQuota [`QUOTA_NAME`].
-    #[serde(skip)]
     Quota(Option<u32>),
-    /// The fault `quota`, which only the links of earlier releases have.
-    #[serde(rename = "quota")]
-    QuotaFault(Option<u32>),
     /// The name of a ReplicaSet, and its replicas.
     Scale(String, i32),
     /// The name of a Deployment, and its replicas.
@@ -54,7 +47,7 @@ pub enum MenuAction {
 }
 
 /// The kinds that the ReplicaSet controller watches.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum WatchedKind {
     Pod,
     ReplicaSet,
@@ -178,7 +171,6 @@ impl MenuAction {
                 let recovery = has_fault.then(|| fault("quota", json!({ "namespace": namespace })));
                 return recovery.into_iter().chain(change).collect();
             }
-            Self::QuotaFault(pods) => fault("quota", json!({ "namespace": namespace, "pods": pods })),
             Self::Scale(name, count) => request(
                 "scale",
                 "ReplicaSet",

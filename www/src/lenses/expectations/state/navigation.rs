@@ -1,11 +1,14 @@
 //! Moves the comparison to a position, and collects the scenes on the way.
 
-use super::comparison::Comparison;
+use super::ComparedScenario;
+use super::comparison::{Comparison, skip_startup};
+use crate::store::OpenDocument;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{HistoryError, World};
 use kubeloupe_engine::Session;
-use kubeloupe_engine::document::RunMoment;
+use kubeloupe_engine::document::{Performance, RunMoment};
 use kubeloupe_engine::workloads::{Recording, Scene, comparison_steps, waypoints};
+use kubeloupe_formats::text::Lang;
 
 /// A position to show once it has been simulated.
 #[derive(Clone, Copy, Debug)]
@@ -85,6 +88,17 @@ impl Comparison {
         self.show_target()
     }
 
+    /// Simulates until the position that `find` returns is known, and shows it, or else the end.
+    pub fn reach(
+        &mut self,
+        find: impl Fn(&Performance<Recording>) -> Option<usize>,
+    ) -> Result<(), HistoryError> {
+        while find(&self.session).is_none_or(|position| position > self.session.length())
+            && !self.session.advance(4)?
+        {}
+        self.seek(find(&self.session).unwrap_or(usize::MAX), false)
+    }
+
     /// Jumps to a moment that another lens has shown.
     pub fn show_moment(&mut self, moment: RunMoment) -> Result<(), HistoryError> {
         (self.moment, self.target, self.animated, self.is_new) = (moment, Some(Target::Moment), false, false);
@@ -141,6 +155,17 @@ impl Comparison {
             Target::Surplus | Target::Settled => None,
         }
     }
+}
+
+/// The moment of a position that counts the controllers' startup, as a figure's frames do.
+pub fn moment_of_frame(open: &OpenDocument, position: usize) -> Option<RunMoment> {
+    let source = ComparedScenario::new(open, Lang::En).ok()?;
+    let startup = skip_startup(&mut source.scenario.world(source.scenario.seed));
+    let mut comparison = Comparison::new(source.into(), &[], RunMoment::START).ok()?;
+    comparison
+        .reach(|_| Some(position.saturating_sub(startup)))
+        .ok()?;
+    Some(comparison.moment)
 }
 
 fn waypoint(session: &Session<Recording>) -> (usize, Vec<Scene>) {

@@ -123,7 +123,7 @@ fn extract(source: &Source, key: &str) -> Option<Value> {
     let spec = &objects[0]["spec"];
     // The run without expectations may never become quiescent. Each user action postpones the end.
     let scenario = json!({
-        "kubeloupe": "v1", "title": key, "kubernetes": format!("1.{}", source.cluster.minor), "until": "5s",
+        "kubeloupe": "v2", "start": "listed", "title": key, "kubernetes": format!("1.{}", source.cluster.minor), "until": "5s",
         "controllers": ["replicaset", "kubelet"], "objects": objects,
     });
     (spec["selector"].is_object() && spec["template"].is_object()).then_some(scenario)

@@ -1,10 +1,11 @@
 mod suggestion;
 
 use super::*;
-use crate::lenses::deletion::model::Opened;
 use crate::lenses::nodes::loaded;
 use crate::state::*;
 use crate::store::OpenDocument;
+use crate::stored::StoredState;
+use crate::stored::tests::{assert_released_states, restored, try_restore};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_engine::document::{ChangeName, Document, Editor, RunMoment};
@@ -97,18 +98,6 @@ fn play(slug: &str, place: Place) -> Compared {
             .unwrap(),
     }
     lens
-}
-
-/// Opens the state that an earlier release saved.
-fn earlier(state: &LensState, saved: &SavedState) -> Result<Compared, String> {
-    let open = match earlier_start(state, En)? {
-        Some(start) => loaded(&Editor::new(Document::new(Setup {
-            minor: saved.minor,
-            ..Setup::new(start)
-        }))),
-        None => Opened::of_shared(saved.cluster.as_ref().unwrap()).open_document(),
-    };
-    earlier_editor(open, state, En).map(Compared::new)
 }
 
 pub fn act(
@@ -401,25 +390,11 @@ fn actions_within_a_sync_survive_a_link_and_a_change_of_settings() {
 #[test]
 fn untrusted_state_is_rejected_or_clamped() {
     let open = |slug: &str, edits: serde_json::Value| {
-        let (source, options) = (
-            LensSource::Preset(slug.into()),
-            serde_json::json!({ "edits": edits }),
-        );
-        earlier(
-            &LensState {
-                source,
-                position: u64::MAX,
-                options,
-            },
-            &SavedState::default(),
-        )
+        let state = serde_json::json!({ "preset": slug, "at": u64::MAX, "options": { "edits": edits } });
+        let stored = StoredState::of_json(serde_json::json!({ "expectations": state })).ok_or("damaged")?;
+        try_restore(&stored).map(|(editor, _)| Compared::new(editor))
     };
-    assert!(
-        open("nope", serde_json::json!([]))
-            .err()
-            .unwrap()
-            .contains("nope")
-    );
+    assert_eq!(open("nope", serde_json::json!([])).err().unwrap(), "damaged");
     let edits = serde_json::json!([
         { "position": 9999, "time": -1, "action": { "scale": ["", 1] } },
         { "time": 0, "action": { "deletePod": 99 } },
@@ -437,7 +412,7 @@ fn untrusted_state_is_rejected_or_clamped() {
 
 #[test]
 fn replica_set_of_a_deployment_is_scaled_through_it() {
-    let start = Start::of_sample(crate::cluster::Sample::BASIC, 37, true).unwrap();
+    let start = Start::of_sample(crate::cluster::Sample::BASIC, 37).unwrap();
     let mut lens = Compared::new(Editor::new(Document::new(Setup::new(start))));
     for _ in 0..2 {
         let more = lens.scale("web-1", |count| count + 1).unwrap();
@@ -501,17 +476,8 @@ fn a_command_for_several_pods_reaches_the_pods_of_both_runs() {
 
 #[test]
 fn released_links_and_stored_states_open_in_the_same_state() {
-    assert_released_states(Lens::Expectations, |saved| {
-        let lens = earlier(
-            &saved
-                .lenses
-                .iter()
-                .find(|state| state.0 == Lens::Expectations)
-                .unwrap()
-                .1,
-            &saved,
-        )
-        .unwrap();
+    assert_released_states(Lens::Expectations, |stored| {
+        let lens = Compared::new(restored(&stored));
         let runs = lens.scenes().iter().map(|scene| {
             serde_json::json!({
                 "complete": lens.is_complete(),
@@ -590,13 +556,11 @@ fn the_quota_menu_manages_a_resource_quota() {
     }
     act(&mut lens, MenuAction::Quota(None));
     assert_eq!(lens.session.actions().len(), 3);
-    let released: MenuAction = serde_json::from_str(r#"{"quota":2}"#).unwrap();
-    assert_eq!(released, MenuAction::QuotaFault(Some(2)));
 }
 
 #[test]
 fn a_runaway_stops_after_a_few_cycles() {
-    let start = Start::of_sample(crate::cluster::Sample::BASIC, 37, true).unwrap();
+    let start = Start::of_sample(crate::cluster::Sample::BASIC, 37).unwrap();
     let mut lens = Compared::new(Editor::new(Document::new(Setup::new(start))));
     act(&mut lens, MenuAction::Lag(WatchedKind::Pod, 5_000));
     act(&mut lens, MenuAction::ScaleDeployment("web".into(), 3));
@@ -611,7 +575,7 @@ fn a_runaway_stops_after_a_few_cycles() {
 #[test]
 fn the_conclusion_says_that_the_replica_set_is_terminating() {
     for (finalizers, is_terminating) in [(r#"["a.example/b"]"#, true), ("[]", false)] {
-        let start = Start::of_sample(crate::cluster::Sample::BASIC, 37, true).unwrap();
+        let start = Start::of_sample(crate::cluster::Sample::BASIC, 37).unwrap();
         let mut lens = Compared::new(Editor::new(Document::new(Setup::new(start))));
         let patch = format!(
             r#"kubectl patch pod web-1-a -p '{{"metadata":{{"labels":{{"a":"b"}},"finalizers":{finalizers}}}}}'"#

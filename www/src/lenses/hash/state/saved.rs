@@ -135,8 +135,6 @@ impl HashState {
                 text: objects.to_string().into(),
                 files: [].into(),
                 minor: None,
-                reconcilers: true,
-                random_taint_order: true,
                 framing: None,
                 is_built_in: false,
             })
@@ -173,7 +171,8 @@ impl HashState {
             }
         }
         let scenario = json!({
-            "kubeloupe": "v1",
+            "kubeloupe": "v2",
+            "start": "listed",
             "kubernetes": format!("1.{minor}"),
             "controllers": ["kubelet", "deployment", "replicaset", "statefulset", "daemonset"],
             "objects": objects,
@@ -199,7 +198,8 @@ mod tests {
     use super::super::reader::sample_workloads;
     use super::super::{HashedTemplate, LoadRequest};
     use super::*;
-    use crate::state::{Lens, assert_released_states};
+    use crate::state::Lens;
+    use crate::stored::tests::assert_released_states;
     use kubeloupe_formats::scenario::{RunOptions, run_scenario};
     use kubeloupe_formats::template::internal::RevisionComparison;
     use kubeloupe_formats::text::Lang::En;
@@ -227,19 +227,13 @@ mod tests {
 
     #[test]
     fn released_links_and_stored_states_open_in_the_same_state() {
-        assert_released_states(Lens::Hash, |saved| {
-            let (
-                _,
-                LensState {
-                    source,
-                    position,
-                    options,
-                },
-            ) = saved
-                .lenses
-                .into_iter()
-                .find(|state| state.0 == Lens::Hash)
-                .unwrap();
+        assert_released_states(Lens::Hash, |stored| {
+            let saved = stored.saved;
+            let LensState {
+                source,
+                position,
+                options,
+            } = saved.hash.unwrap();
             let options: HashOptions = serde_json::from_value::<Option<_>>(options)
                 .unwrap()
                 .unwrap_or_default();
@@ -308,8 +302,6 @@ mod tests {
             text: state.scenario(37).into(),
             files: [].into(),
             minor: None,
-            reconcilers: true,
-            random_taint_order: true,
             framing: None,
             is_built_in: false,
         };

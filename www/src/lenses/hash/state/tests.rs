@@ -23,7 +23,7 @@ fn editor_of(start: Start) -> Editor<Setup> {
 }
 
 fn first_sample() -> Start {
-    Start::of_sample(Sample::BASIC, 37, true).unwrap()
+    Start::of_sample(Sample::BASIC, 37).unwrap()
 }
 
 fn shop() -> Start {

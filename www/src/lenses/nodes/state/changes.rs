@@ -1,7 +1,6 @@
 //! What the user, the shell and the jobs do to the state.
 
 use super::load::creates_node;
-use super::store::plan_of;
 use super::{FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState, Report, RunRequest};
 use crate::state::{Changes, NodeOptions, NodeSettings, Plan, Settings, Setup, Start};
 use crate::store::OpenDocument;
@@ -25,6 +24,9 @@ impl NodesState {
         if self.open.cluster.generation != open.cluster.generation {
             self.table = Default::default();
         }
+        if !Rc::ptr_eq(&self.document().scenario.start, &open.document.scenario.start) {
+            self.plan = Plan::of_start(&open.document.scenario.start);
+        }
         self.open = open;
         let moment = self.store.moment();
         if std::mem::replace(&mut self.moment, moment) != moment {
@@ -47,19 +49,25 @@ impl NodesState {
         change: impl FnOnce(&mut Plan),
         lang: Lang,
     ) -> Result<(), String> {
-        let Some(mut plan) = plan_of(&self.store.get().scenario.start) else {
+        let start = self.store.get().scenario.start.clone();
+        let Some(mut plan) = Plan::of_start(&start) else {
             return Ok(());
         };
         change(&mut plan);
         let app_count = plan.app_count();
         plan.budgets.retain(|budget| budget.0 <= app_count);
         plan.check(lang)?;
+        let mut file = match &*start {
+            Start::Authored(file, _) => file.clone(),
+            _ => json!({ "kubeloupe": "v2", "title": tr!(lang, source_drawing) }),
+        };
+        plan.write_to(&mut file);
         self.change(|editor| {
             editor.edit(name, 0, |document| {
                 document
                     .actions
                     .retain(|action| !matches!(action.operation, Operation::Skip(_)));
-                document.scenario.start = Start::Built(plan).into();
+                document.scenario.start = Start::of_authored_file(file).into();
             })
         });
         Ok(())

@@ -11,7 +11,8 @@ use serde_json::{Value, json};
 pub(super) fn observed_file(state: &NodesState) -> Value {
     let controllers = ["kubelet", "nodelifecycle", "tainteviction"].into_iter();
     json!({
-        "kubeloupe": "v1",
+        "kubeloupe": "v2",
+        "start": "listed",
         "kubernetes": format!("1.{}", state.open.cluster.minor),
         "controllers": Value::from_iter(controllers.chain(state.replaces_pods().then_some("replicaset"))),
         "nodes": { "fromDump": true },

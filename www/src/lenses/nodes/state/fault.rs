@@ -1,27 +1,22 @@
-//! The faults that the user can add. Their serialized form is part of the link format.
+//! The faults that the user can add.
 
 use super::LoadedScenario;
 use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_engine::nodes::Roster;
-use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::ops::Range;
 
 /// A fault, or the recovery from one.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FaultPlan {
-    #[serde(with = "TimeDef")]
     pub at: Time,
-    #[serde(rename = "what")]
     pub kind: FaultKind,
-    #[serde(rename = "place")]
     pub target: FaultTarget,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FaultKind {
     /// The kubelet sends no heartbeats and terminates no Pods.
     Down,
@@ -29,7 +24,7 @@ pub enum FaultKind {
     StatusStops,
     /// The kubelet reports that the node is not ready.
     NotReady,
-    ClockBack(#[serde(with = "DurationDef")] Duration),
+    ClockBack(Duration),
     /// Ends all of the faults above.
     Recovers,
     /// The controller's Lease cache receives no watch events.
@@ -42,8 +37,7 @@ pub enum FaultKind {
 }
 
 /// Zones and nodes are indexes into the [`Roster`].
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FaultTarget {
     All,
     Zone(usize),
@@ -54,14 +48,6 @@ pub enum FaultTarget {
     },
     Node(usize),
 }
-
-#[derive(Serialize, Deserialize)]
-#[serde(remote = "Time")]
-struct TimeDef(i64);
-
-#[derive(Serialize, Deserialize)]
-#[serde(remote = "Duration")]
-struct DurationDef(i64);
 
 impl FaultKind {
     /// The faults that the lens offers.

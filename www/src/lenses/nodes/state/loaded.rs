@@ -112,7 +112,7 @@ impl LoadedScenario {
     }
 }
 
-pub(super) fn check_size(lang: Lang, nodes: usize, pods: usize) -> Result<(), String> {
+pub fn check_size(lang: Lang, nodes: usize, pods: usize) -> Result<(), String> {
     match (nodes, pods) {
         (0, _) => Err(tr!(lang, nodes_none).to_owned()),
         (..=MAX_NODES, ..=MAX_PODS) => Ok(()),

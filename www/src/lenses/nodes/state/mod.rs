@@ -1,7 +1,6 @@
 //! The state of the lens and the jobs that compute it.
 
 mod changes;
-mod earlier_links;
 mod editing;
 mod export;
 mod fault;
@@ -16,11 +15,10 @@ mod table;
 pub mod tests;
 mod timeline;
 
-pub use earlier_links::{earlier_editor, earlier_start};
 pub use export::scenario_file;
 pub use fault::{FaultKind, FaultPlan, FaultTarget};
 pub use load::load;
-pub use loaded::LoadedScenario;
+pub use loaded::{LoadedScenario, check_size};
 pub use scripted::ScriptedAction;
 pub use simulate::{Checkpoint, Report, RunRequest, ShownRun, simulate};
 pub use store::{NodesState, SIDES};

@@ -37,6 +37,8 @@ pub struct NodesState {
     /// The run up to the latest command.
     pub shown_run: Rc<RefCell<Option<ShownRun>>>,
     pub table: TableState,
+    /// See [`Plan::of_start`].
+    pub(super) plan: Option<Plan>,
     pub(super) cursor: Time,
     /// The document's moment when this lens last showed or changed it.
     pub(super) moment: RunMoment,
@@ -53,6 +55,7 @@ pub struct NodesState {
 impl NodesState {
     pub fn new(store: Rc<DocumentStore>, open: OpenDocument) -> Self {
         NodesState {
+            plan: Plan::of_start(&open.document.scenario.start),
             open,
             generation: 0,
             restarts: 0,
@@ -96,8 +99,8 @@ impl NodesState {
     }
 
     /// The cluster that an edit starts from, if it is built or generated.
-    pub fn plan(&self) -> Option<Plan> {
-        plan_of(&self.document().scenario.start)
+    pub fn plan(&self) -> Option<&Plan> {
+        self.plan.as_ref()
     }
 
     /// Whether the ReplicaSet controller runs on an observed cluster.
@@ -189,7 +192,7 @@ impl NodesState {
             .filter(|_| side == 0 || self.options().compares)?;
         let start = &*self.document().scenario.start;
         Some(RunRequest {
-            follows_workloads: !matches!(start, Start::Built(_)) && start.preset().is_none(),
+            follows_workloads: self.plan.is_none() && start.preset().is_none(),
             settings: self.settings_of(side),
             actions: automatic_actions(self.document()),
             until: self.planned_end().map_or(Until::Quiescent, Until::Time),
@@ -244,12 +247,5 @@ impl NodesState {
 
     pub fn is_complete(&self, side: usize) -> bool {
         self.current_report(side).is_some_and(|report| report.is_complete)
-    }
-}
-
-pub(super) fn plan_of(start: &Start) -> Option<Plan> {
-    match start {
-        Start::Built(plan) => Some(plan.clone()),
-        _ => start.preset()?.topology().map(Plan::of),
     }
 }

@@ -26,7 +26,7 @@ impl NodesState {
             });
         }
         let mut requests = document.actions.iter().flat_map(UserAction::requests);
-        let is_idle = matches!(*document.scenario.start, Start::Authored(..) | Start::Built(_))
+        let is_idle = matches!(*document.scenario.start, Start::Authored(..))
             && requests.all(|request| {
                 request["scale"].is_object()
                     || request["patch"]["spec"]["template"].is_object()

@@ -2,7 +2,7 @@
 
 use super::{FaultKind, FaultTarget, LoadedScenario, NodesState};
 use crate::lenses::automatic_actions;
-use crate::state::{NodeSettings, Start};
+use crate::state::NodeSettings;
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::{ChangeName, UserAction};
@@ -75,7 +75,7 @@ impl NodesState {
         let start = &*self.document().scenario.start;
         let fits =
             |loaded: &Rc<LoadedScenario>| loaded.scenario.actions.is_empty() && loaded.roster.zones.len() > 1;
-        !matches!(start, Start::Built(_))
+        self.plan().is_none()
             && start.preset().is_none()
             && self.partial().is_none()
             && self.error.is_none()

@@ -1,9 +1,7 @@
 //! The format of a drawing in the browser's storage: the content of a link, with a title and the time of the last edit.
 
-use crate::state::{Disclosure, Lens, Plan, SavedState, SharedCluster, SharedPosition};
-use kubeloupe_core::analyse::Cascade;
+use crate::state::{Disclosure, SavedState};
 use kubeloupe_engine::document::UserAction;
-use kubeloupe_formats::dump::Epoch;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -16,9 +14,9 @@ pub struct StoredDrawing {
     /// The number of objects that the cluster starts with or the user creates, without Namespaces that are not
     /// Terminating.
     pub object_count: usize,
-    /// Whether the user has edited its objects or moved its boxes. Earlier releases took every stored cluster as drawn.
+    /// Whether the user has edited its objects or moved its boxes.
     pub is_drawn: bool,
-    /// Milliseconds since 1970. The first releases did not store it.
+    /// Milliseconds since 1970, or 0 if it is unknown.
     pub updated: u64,
 }
 
@@ -32,9 +30,8 @@ impl StoredDrawing {
         let is_namespace = |object: &Value| object["apiVersion"] == "v1" && object["kind"] == "Namespace";
         let listed = objects
             .filter(|object| !is_namespace(object) || !object["metadata"]["deletionTimestamp"].is_null());
-        let plan = saved.cluster.as_ref().and_then(|cluster| cluster.plan.as_ref());
         StoredDrawing {
-            object_count: listed.count() + plan.map_or(0, Plan::object_count) + created_count(&saved),
+            object_count: listed.count() + created_count(&saved),
             is_drawn: true,
             saved,
             title,
@@ -52,7 +49,7 @@ impl StoredDrawing {
     /// The drawing without its private values. Returns `None` if it is too large to store, or has nothing that can be.
     pub fn text(&self) -> Option<String> {
         let filtered = self.saved.clone().filtered(Disclosure::Public);
-        if filtered.cluster.is_none() && filtered.lenses.is_empty() {
+        if filtered.cluster.is_none() && filtered.hash.is_none() {
             return None;
         }
         let mut stored = filtered.to_json()?;
@@ -60,72 +57,6 @@ impl StoredDrawing {
         (stored["title"], stored["objectCount"], stored["updated"]) =
             (json!(self.title), json!(self.object_count), json!(self.updated));
         Some(stored.to_string()).filter(|text| text.len() <= MAX_STORED_BYTES)
-    }
-
-    pub fn parse(text: &str) -> Option<Self> {
-        let stored: Value = serde_json::from_str(text).ok()?;
-        let (updated, Some(object_count)) = (
-            stored["updated"].as_u64().unwrap_or(0),
-            stored["objectCount"].as_u64(),
-        ) else {
-            return Self::of_earlier_drawing(stored);
-        };
-        Some(StoredDrawing {
-            saved: SavedState::from_json(&stored)?,
-            title: stored["title"].as_str()?.to_owned(),
-            object_count: object_count.try_into().ok()?,
-            is_drawn: stored["drawn"] != false,
-            updated,
-        })
-    }
-
-    /// Earlier releases stored a scenario with its epoch, and the user's actions by their steps.
-    fn of_earlier_drawing(mut stored: Value) -> Option<Self> {
-        let (unix_s, updated) = (stored["epoch"].as_i64()?, stored["updated"].as_u64().unwrap_or(0));
-        let scenario = Some(stored["scenario"].take()).filter(Value::is_object)?;
-        let title = stored["title"]
-            .as_str()
-            .or(scenario["title"].as_str())
-            .unwrap_or_default()
-            .to_owned();
-        // The first releases selected Foreground by default.
-        let cascade = if updated == 0 {
-            Cascade::Foreground
-        } else {
-            Cascade::Background
-        };
-        // Damaged positions or actions must not hide the objects.
-        let mut place =
-            SharedPosition::of_json(&stored["place"]).unwrap_or(SharedPosition::before_playback(cascade));
-        place.step = place.chosen.last().and_then(|action| action.step?.checked_add(1));
-        let cluster = SharedCluster {
-            epoch: Some(Epoch { unix_s }),
-            positions: SharedCluster::read_positions(&stored).unwrap_or_default(),
-            saved_position: place,
-            ..SharedCluster::of_scenario(scenario)
-        };
-        Some(Self::new(
-            SavedState {
-                cluster: Some(cluster),
-                ..SavedState::default()
-            },
-            title,
-            updated,
-        ))
-    }
-
-    /// Earlier releases stored a cluster that was built in the Nodes lens as the options of that lens.
-    pub fn of_earlier_node_cluster(text: &str) -> Option<Self> {
-        let stored: Value = serde_json::from_str(text).ok()?;
-        let plan: Plan = serde_json::from_value(stored["options"]["cluster"].clone()).ok()?;
-        let lens = json!({ "preset": "two-outages", "at": 0, "options": stored["options"] });
-        Some(StoredDrawing {
-            saved: SavedState::from_json(&json!({ Lens::Nodes.slug(): lens }))?,
-            title: stored["title"].as_str()?.to_owned(),
-            object_count: plan.object_count(),
-            is_drawn: true,
-            updated: stored["updated"].as_u64()?,
-        })
     }
 
     /// A stored text with another title.
@@ -150,6 +81,5 @@ fn created_count(saved: &SavedState) -> usize {
 }
 
 fn actions(saved: &SavedState) -> impl Iterator<Item = &UserAction> {
-    let run = saved.cluster.as_ref().and_then(|cluster| cluster.run.as_ref());
-    run.into_iter().flat_map(|run| &run.actions)
+    saved.cluster.iter().flat_map(|cluster| &cluster.run.actions)
 }

@@ -21,9 +21,7 @@ fn backlog(opened: &mut Opened) -> (usize, i64) {
 
 #[test]
 fn the_flags_set_the_pace_of_the_queue_in_the_run_its_link_and_its_export() {
-    let example = ExampleScenario::find("queue")
-        .unwrap()
-        .scenario_file(Lang::En);
+    let example = ExampleScenario::find("queue").unwrap().scenario_file(Lang::En);
     // Each of the 30 Pods takes two requests of 100 ms. At 4 per second, the 32 that follow the burst take 8 s.
     // Fifty workers take all Pods at once.
     for (flags, tenths) in [

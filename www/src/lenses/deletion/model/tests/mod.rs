@@ -47,6 +47,14 @@ pub fn read_state(inputs: Inputs) -> InitialState {
     run_to_completion(read(inputs).unwrap().into_state(&mut Default::default()))
 }
 
+/// How the cluster of a link starts.
+pub fn start_of(shared: &SharedCluster) -> Start {
+    shared.start().unwrap_or_else(|| {
+        let parsed = read_for(Inputs::of_shared(shared), shared.minor().unwrap_or(37)).unwrap();
+        Start::Observed(run_to_completion(parsed.into_state(&mut Default::default())).into())
+    })
+}
+
 pub(super) fn open(inputs: Inputs) -> Opened {
     Opened::of_state(read_state(inputs))
 }

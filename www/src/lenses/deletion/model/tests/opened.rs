@@ -6,7 +6,6 @@ use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_engine::document::{Document, Editor};
 use serde_json::Value;
 use std::ops::{Deref, DerefMut};
-use std::sync::Arc;
 
 pub struct Opened {
     workspace: Workspace,
@@ -36,38 +35,16 @@ impl Opened {
     /// Does what the loader does, and shows the editor's moment.
     pub fn of_editor(editor: Editor<Setup>) -> Self {
         let (setup, budget) = (editor.document().scenario.clone(), &mut Default::default());
-        let scenario = setup.read(Lang::En).unwrap().map(Arc::new);
-        let mut workspace = match &scenario {
-            None => run_to_completion(Workspace::in_slices(setup.observed().unwrap(), budget)),
-            Some(read) => {
-                let configured = setup.settings.configure(read);
-                let previewed = setup.file().map(|file| {
-                    let mut preview = ScenarioPreview::new(file, configured.clone());
-                    while !preview.advance(1000) {}
-                    preview.finish()
-                });
-                run_to_completion(Workspace::of_scenario(
-                    read.title.clone(),
-                    &configured,
-                    previewed,
-                    budget,
-                ))
-            }
-        };
-        while !workspace.warm_up(64) {}
+        let (mut workspace, open) = run_to_completion(crate::stored::load(setup, Lang::En, budget)).unwrap();
         let mut run = workspace.forecast(&[], Cascade::Background);
         while !run.advance(64) {}
         run_to_completion(workspace.set_baseline(&run, budget));
         let findings = workspace.diagnose(run).finish();
         workspace.set_findings(findings);
 
-        let source = workspace.source().clone();
         let cluster = ClusterState {
-            minor: source.cluster.minor,
-            setup: Some(setup),
-            scenario,
-            source: Some(source),
-            ..ClusterState::default()
+            source: Some(workspace.source().clone()),
+            ..ClusterState::clone(&open.cluster)
         };
         let mut opened = Opened {
             workspace,
@@ -84,24 +61,7 @@ impl Opened {
 
     /// Opens the cluster of a link at its step.
     pub fn of_shared(shared: &SharedCluster) -> Self {
-        let observed = || {
-            let parsed = read_for(Inputs::of_shared(shared), shared.minor().unwrap_or(37)).unwrap();
-            Start::Observed(run_to_completion(parsed.into_state(&mut Default::default())).into())
-        };
-        let mut editor = shared
-            .editor(shared.start().unwrap_or_else(observed), Lang::En)
-            .unwrap();
-        assert_eq!(shared.upgrade(&mut editor, Lang::En), None);
-        let mut opened = Self::of_editor(editor);
-        if shared.run.is_none() {
-            let (setup, targets) = (
-                opened.editor.document().scenario.clone(),
-                shared.targets(opened.source()),
-            );
-            opened.editor = opened.replay(setup, &targets, &shared.saved_position).unwrap();
-            opened.sync();
-        }
-        opened
+        Self::of_editor(shared.editor(start_of(shared), Lang::En).unwrap())
     }
 
     /// What the other lenses get.

@@ -397,6 +397,6 @@ fn positions_are_kept_in_links_and_in_stored_drawings() {
         1,
     )
     .text();
-    let stored = StoredDrawing::parse(&text.unwrap()).unwrap();
+    let stored = crate::stored::read_drawing(&text.unwrap()).unwrap().0;
     assert_eq!(json!(stored.saved.cluster.unwrap().positions), positions);
 }

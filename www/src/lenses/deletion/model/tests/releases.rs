@@ -2,6 +2,7 @@
 
 use super::*;
 
+use crate::stored::tests::{assert_released_states, of_link, restored};
 use serde_json::{Map, Value, json};
 
 fn policy_name(cascade: Cascade) -> &'static str {
@@ -30,14 +31,13 @@ fn counts(workspace: &Opened, targets: &[ObjectId]) -> Map<String, Value> {
 
 #[test]
 fn released_links_and_stored_states_open_in_the_same_state() {
-    assert_released_states(Lens::Deletion, |saved| {
-        let shared = saved.cluster.unwrap();
-        let position = &shared.saved_position;
-        let mut workspace = Opened::of_shared(&shared);
+    assert_released_states(Lens::Deletion, |stored| {
+        let mut workspace = Opened::of_editor(restored(&stored));
+        let shared = stored.saved.cluster.unwrap();
         let (policy, counts) = match shared.scenario_file {
             Some(_) => (None, Map::new()),
             None => (
-                Some(policy_name(position.cascade)),
+                Some(policy_name(shared.cascade)),
                 counts(&workspace, &shared.targets(workspace.source())),
             ),
         };
@@ -58,7 +58,7 @@ fn released_links_and_stored_states_open_in_the_same_state() {
 #[test]
 fn a_link_with_two_fixes_opens_at_its_end() {
     let link = include_str!("../../../../../../tests/compat/inputs/link-at-its-end.txt");
-    let mut workspace = Opened::of_shared(&crate::state::read_link(link.trim()).unwrap().unwrap());
+    let mut workspace = Opened::of_editor(restored(&of_link(link)));
     let position = workspace.run().unwrap().position();
     let frame = simulate(&mut workspace, position);
     assert_eq!(frame.position, frame.length);

@@ -268,7 +268,7 @@ fn link_carries_the_scenario_and_a_chosen_step() {
     let position = action_positions(&workspace)[0] + 1;
     restart_controllers_at(&mut workspace, position);
     let shared = workspace.shared();
-    assert_eq!(shared.run.as_ref().unwrap().actions.len(), 1);
+    assert_eq!(shared.run.actions.len(), 1);
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
 }
 
@@ -297,8 +297,6 @@ fn link_carries_the_requests_of_the_user() {
     assert_eq!(
         shared
             .run
-            .as_ref()
-            .unwrap()
             .actions
             .iter()
             .flat_map(|action| action.requests())

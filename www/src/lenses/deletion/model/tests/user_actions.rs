@@ -204,7 +204,7 @@ fn link_keeps_a_change_of_the_schedule() {
 }
 
 fn failed_web() -> Opened {
-    let start = Start::of_sample(Sample::BASIC, 37, true).unwrap();
+    let start = Start::of_sample(Sample::BASIC, 37).unwrap();
     let mut opened = Opened::new(start);
     let outage = serde_json::json!({ "fault": { "zoneOutage": { "zone": "zone-a" } } });
     opened.act(Operation::Requests(vec![outage]));

@@ -93,20 +93,12 @@ impl Workspace {
     }
 
     /// Starts the diagnosis of the finished baseline run.
-    pub fn diagnose(&mut self, run: ForecastRun) -> DiagnosisRun {
+    pub fn diagnose(&self, run: ForecastRun) -> DiagnosisRun {
         let coverage = if self.listed.is_empty() {
             Coverage::Dump
         } else {
             Coverage::Cluster
         };
-        if run.world().config().controllers == kubeloupe_core::controllers::ControllerSet::BASIC {
-            self.v1_fixes = run
-                .diagnosis(coverage)
-                .findings
-                .into_iter()
-                .flat_map(|finding| finding.fixes)
-                .collect();
-        }
         DiagnosisRun::new(run, DiagnosisOptions::new(coverage, Some(self.source.epoch)))
     }
 

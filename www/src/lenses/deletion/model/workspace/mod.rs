@@ -1,7 +1,6 @@
 //! An open cluster with its simulated worlds: the initial one, the forecasts that start from it, and the run that is
 //! played.
 
-mod earlier_links;
 mod forecast;
 mod kubectl;
 mod playback;
@@ -14,7 +13,6 @@ use super::{DeletionSession, IndexedFindings};
 use crate::cluster::{Forest, Source};
 use crate::state::PreviewedScenario;
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::diagnosis::Fix;
 use kubeloupe_core::analyse::internal::{Baseline, ForecastRun};
 use kubeloupe_formats::manifest::new_world;
 
@@ -44,8 +42,6 @@ pub struct Workspace {
     assumed_owners: Set<Name>,
     baseline: Option<Baseline>,
     findings: Option<Rc<IndexedFindings>>,
-    /// The candidate fixes that `#v1/` links refer to by index.
-    v1_fixes: Vec<Fix>,
     /// The kinds that were listed completely. Empty unless a live cluster was read.
     listed: Set<KindId>,
     run: Option<DeletionSession>,
@@ -141,7 +137,7 @@ impl Workspace {
 
     fn in_world(
         mut source: Rc<Source>,
-        mut world: World,
+        world: World,
         mut unloaded: Vec<Arc<Object>>,
         assumed_owners: Set<Name>,
     ) -> Self {
@@ -157,7 +153,6 @@ impl Workspace {
             assumed_owners,
             baseline: None,
             findings: None,
-            v1_fixes: Vec::new(),
             listed: Set::default(),
             run: None,
             previewed: None,

@@ -20,11 +20,6 @@ impl Workspace {
         let start = match actions.first() {
             _ if self.previewed.is_some() && !settings.omits_file_actions => RunStart::File,
             Some(first) if self.planned_deletion(first).is_some() => RunStart::Deletion,
-            Some(first)
-                if first.time() == self.deletion_time() && first.time() > self.initial_world().now() =>
-            {
-                RunStart::ReplacedDeletion
-            }
             Some(_) => RunStart::Rest,
             None => {
                 let had_run = self.run.is_some();
@@ -51,7 +46,14 @@ impl Workspace {
             .map(|_| true)
     }
 
-    pub(super) fn start_run(&mut self, start: RunStart, schedule: Schedule) {
+    /// Starts a run from the cluster at rest, unless there is one.
+    pub fn ensure_run(&mut self, schedule: Option<Schedule>) {
+        if self.run.is_none() {
+            self.start_run(RunStart::Rest, schedule.unwrap_or(self.schedule()));
+        }
+    }
+
+    fn start_run(&mut self, start: RunStart, schedule: Schedule) {
         self.end_run();
         self.run = Some(self.new_run(start, schedule));
         // The picture has a place for each object that a file creates.
@@ -76,9 +78,7 @@ impl Workspace {
             return DeletionSession::new(world, &self.source, scenario, start);
         }
         let mut world = self.initial_world().clone();
-        if matches!(start, RunStart::Deletion | RunStart::ReplacedDeletion)
-            && self.deletion_time() > world.now()
-        {
+        if start == RunStart::Deletion && self.deletion_time() > world.now() {
             // Sleeping is never rejected.
             let _ = world.apply_silently(&Action::Fault(Fault::Sleep(self.deletion_time())));
         }

@@ -73,7 +73,7 @@ impl DrawingStore {
         let (loader, lang) = (&self.loader, self.loader.shell.language());
         let start = loader.document.get().scenario.start.clone();
         let title = match (&*start, start.preset()) {
-            (Start::Built(_), _) => tr!(lang, source_drawing).to_owned(),
+            (Start::Authored(file, _), _) if let Some(title) = file["title"].as_str() => title.to_owned(),
             (_, Some(preset)) => preset.title(lang),
             _ => loader
                 .cluster

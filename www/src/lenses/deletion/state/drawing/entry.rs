@@ -4,6 +4,7 @@ use super::SavedDrawing;
 use super::storage::DrawingStorage;
 use crate::lenses::deletion::model::StoredDrawing;
 use crate::state::{Lens, Setup, checksum};
+use crate::stored::read_drawing;
 use kubeloupe_engine::document::Editor;
 
 pub(super) struct Drawing {
@@ -64,7 +65,7 @@ impl Drawing {
 
     pub(super) fn from_storage(storage: DrawingStorage, id: u64) -> Option<Self> {
         let text = storage.read(id)?;
-        let stored = StoredDrawing::parse(&text)?;
+        let (stored, _) = read_drawing(&text)?;
         Some(Drawing {
             objects: stored.object_count,
             actions: stored.action_count(),

@@ -4,19 +4,19 @@ mod edits;
 mod entry;
 mod storage;
 
-pub use storage::{DrawingStorage, OpenDrawing, open_drawing};
+pub use storage::{DrawingStorage, OpenDrawing, open_drawing, set_open_drawing};
 
 use super::loader::Loader;
 use crate::browser::download;
-use crate::lenses::deletion::model::{StoredDrawing, manifest};
-use crate::state::{Lens, SavedState, Setup, Start, checksum, is_private};
+use crate::lenses::deletion::model::manifest;
+use crate::state::{Lens, Setup, Start, checksum, is_private};
 use crate::store::Observable;
+use crate::stored::{StoredState, migrate_drawings, read_drawing};
 use entry::{DeletedDrawing, Drawing};
 use kubeloupe_engine::document::{Editor, UserAction};
 use kubeloupe_formats::privacy::with_warning;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use storage::{migrate_legacy_drawing, migrate_node_clusters, set_open_drawing};
 use tiny_sort::stable::sort_by_key;
 
 pub const MAX_TITLE_CHARS: usize = 80;
@@ -55,7 +55,7 @@ pub struct SavedDrawing {
 pub enum DrawingContent {
     /// It has been open in this tab.
     Kept(Box<Editor<Setup>>),
-    Stored(Box<SavedState>),
+    Stored(Box<StoredState>),
 }
 
 pub struct DrawingStore {
@@ -105,14 +105,14 @@ impl DrawingStore {
                 ));
             }
             let text = drawing.storage.read(id)?;
-            let StoredDrawing {
-                mut saved, updated, ..
-            } = StoredDrawing::parse(&text)?;
-            if let Some(run) = saved.cluster.as_mut().and_then(|cluster| cluster.run.as_mut()) {
-                run.moment = drawing.storage.read_moment(id, updated).unwrap_or(run.moment);
+            let (listed, mut stored) = read_drawing(&text)?;
+            if let Some(cluster) = &mut stored.saved.cluster
+                && let Some(moment) = drawing.storage.read_moment(id, listed.updated)
+            {
+                cluster.run.moment = moment;
             }
             Some((
-                DrawingContent::Stored(saved.into()),
+                DrawingContent::Stored(stored.into()),
                 OpenDrawing {
                     id,
                     checksum: Some(checksum(&text)),
@@ -121,38 +121,12 @@ impl DrawingStore {
         })?
     }
 
-    /// The saved cluster that the Nodes lens of an earlier release showed in this state.
-    pub fn find_node_cluster(&self, shown: &SavedState) -> Option<OpenDrawing> {
-        let content = |saved: &SavedState| {
-            let (_, state) = saved.lenses.iter().find(|state| state.0 == Lens::Nodes)?;
-            let requests = state.options["requests"].as_array().cloned().unwrap_or_default();
-            Some((state.options.get("cluster")?.clone(), requests))
-        };
-        let wanted = content(shown)?;
-        self.state
-            .get()
-            .saved
-            .iter()
-            .find_map(|saved| match self.content(saved.id)? {
-                (DrawingContent::Stored(stored), drawing) if content(&stored)? == wanted => Some(drawing),
-                _ => None,
-            })
-    }
-
     /// Treats the open document as a new drawing, which is stored once it is changed.
     pub fn adopt_new(&self) {
         self.adopt(OpenDrawing {
             id: self.new_id(),
             checksum: None,
         });
-    }
-
-    /// Lists a state that the tab has stored as a drawing, which lasts as long as the tab.
-    pub fn add_to_tab(&self, saved: SavedState, title: &str) {
-        let id = self.new_id();
-        let text = StoredDrawing::new(saved, self.unused_title(title), id).text();
-        text.inspect(|text| _ = DrawingStorage::Tab.write(id, text));
-        self.read_storage();
     }
 
     /// Whether the open drawing, if there is one, started empty or from built-in data.
@@ -342,8 +316,7 @@ impl DrawingStore {
         if !self.is_page() {
             return;
         }
-        migrate_legacy_drawing();
-        migrate_node_clusters();
+        migrate_drawings();
         // A drawing is in both places if `localStorage` was full at its last edit.
         for storage in [DrawingStorage::Tab, DrawingStorage::Browser] {
             for id in storage.ids() {

@@ -4,7 +4,6 @@
 //! real cluster, so it goes to `sessionStorage` and disappears with the tab.
 
 use crate::browser::{local_storage, session_storage, shared_key};
-use crate::lenses::deletion::model::StoredDrawing;
 use kubeloupe_engine::document::RunMoment;
 use web_sys::Storage;
 
@@ -12,10 +11,6 @@ use web_sys::Storage;
 const KEY_PREFIX: &str = "kubeloupe.drawing.";
 /// The moment that was shown last has a key of its own, so that stepping in one tab is no edit for the others.
 const MOMENT_PREFIX: &str = "kubeloupe.moment.";
-/// Earlier releases stored the clusters of the Nodes lens apart from drawings. The id follows.
-const NODE_CLUSTER_PREFIX: &str = "kubeloupe.nodes.";
-/// The id for the one drawing that earlier releases kept in `sessionStorage`. All other ids are timestamps.
-const LEGACY_ID: u64 = 1;
 
 /// Where a drawing is kept.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -33,7 +28,7 @@ pub enum DrawingStorage {
 pub struct OpenDrawing {
     pub id: u64,
     /// The checksum of the stored text that this tab last read or wrote.
-    pub(super) checksum: Option<u32>,
+    pub checksum: Option<u32>,
 }
 
 impl DrawingStorage {
@@ -46,11 +41,12 @@ impl DrawingStorage {
     }
 
     /// The ids of the stored drawings.
-    pub(super) fn ids(self) -> Vec<u64> {
+    pub fn ids(self) -> Vec<u64> {
         self.ids_with(KEY_PREFIX)
     }
 
-    fn ids_with(self, prefix: &str) -> Vec<u64> {
+    /// The ids that follow a prefix in the keys.
+    pub fn ids_with(self, prefix: &str) -> Vec<u64> {
         let Some(storage) = self.storage() else {
             return Vec::new();
         };
@@ -58,12 +54,12 @@ impl DrawingStorage {
         (0..storage.length().unwrap_or(0)).filter_map(id).collect()
     }
 
-    pub(super) fn read(self, id: u64) -> Option<String> {
+    pub fn read(self, id: u64) -> Option<String> {
         self.storage()?.get_item(&key(id)).ok()?
     }
 
     /// Returns `false` if the storage is full or unavailable.
-    pub(super) fn write(self, id: u64, text: &str) -> bool {
+    pub fn write(self, id: u64, text: &str) -> bool {
         self.storage()
             .is_some_and(|storage| storage.set_item(&key(id), text).is_ok())
     }
@@ -99,13 +95,12 @@ fn moment_key(id: u64) -> String {
 }
 
 pub fn open_drawing() -> Option<OpenDrawing> {
-    migrate_legacy_drawing();
     let (id, checksum) =
         serde_json::from_str(&session_storage()?.get_item(shared_key("openDrawing")).ok()??).ok()?;
     Some(OpenDrawing { id, checksum })
 }
 
-pub(super) fn set_open_drawing(drawing: Option<OpenDrawing>) {
+pub fn set_open_drawing(drawing: Option<OpenDrawing>) {
     let Some(storage) = session_storage() else { return };
     // Without this key, a reload opens the default sample and the drawing stays in the list.
     let _ = match drawing {
@@ -115,33 +110,4 @@ pub(super) fn set_open_drawing(drawing: Option<OpenDrawing>) {
         ),
         None => storage.remove_item(shared_key("openDrawing")),
     };
-}
-
-pub(super) fn migrate_legacy_drawing() -> Option<()> {
-    let storage = session_storage()?;
-    let text = storage.get_item(shared_key("legacyDrawing")).ok()??;
-    // Removing it first frees the space for the copy.
-    storage.remove_item(shared_key("legacyDrawing")).ok()?;
-    DrawingStorage::Tab.write(LEGACY_ID, &text).then_some(())?;
-    set_open_drawing(Some(OpenDrawing {
-        id: LEGACY_ID,
-        checksum: Some(crate::state::checksum(&text)),
-    }));
-    Some(())
-}
-
-pub(super) fn migrate_node_clusters() {
-    for id in DrawingStorage::Browser.ids_with(NODE_CLUSTER_PREFIX) {
-        migrate_node_cluster(id);
-    }
-}
-
-/// The earlier key stays unless the drawing has been written.
-fn migrate_node_cluster(id: u64) -> Option<()> {
-    let (storage, earlier_key) = (local_storage()?, format!("{NODE_CLUSTER_PREFIX}{id}"));
-    let text = StoredDrawing::of_earlier_node_cluster(&storage.get_item(&earlier_key).ok()??)?.text()?;
-    let id = (id..u64::MAX).find(|&id| DrawingStorage::Browser.read(id).is_none())?;
-    DrawingStorage::Browser
-        .write(id, &text)
-        .then(|| storage.remove_item(&earlier_key).ok())?
 }

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 fn first_sample(minor: u32) -> Editor<Setup> {
     Editor::new(Document::new(Setup::new(
-        Start::of_sample(Sample::BASIC, minor, true).unwrap(),
+        Start::of_sample(Sample::BASIC, minor).unwrap(),
     )))
 }
 
@@ -104,11 +104,10 @@ fn suggestion_works_after_those_of_the_other_lenses() {
 #[test]
 fn suggestion_works_in_a_whole_and_in_a_partial_dump() {
     for is_partial in [false, true] {
-        let mut setup = Setup::opened(
-            Start::Observed(read_state(Inputs::of_sample(Sample::SHOP)).into()),
-            false,
-        );
-        setup.settings.is_partial = is_partial;
+        let mut inputs = Inputs::of_sample(Sample::SHOP);
+        inputs.controllers.take_if(|_| is_partial);
+        let setup = Setup::new(Start::Observed(read_state(inputs).into()));
+        assert_eq!(setup.is_partial(), is_partial);
         suggest(&mut Compared::new(Editor::new(Document::new(setup))));
     }
 }

@@ -13,7 +13,7 @@ fn build(change: impl FnOnce(&mut Plan)) -> impl FnOnce(&mut NodesState) {
 }
 
 fn new_cluster() -> NodesState {
-    opened_setup(Setup::new(Start::Built(Plan::default())))
+    built(Plan::default())
 }
 
 #[test]
@@ -104,6 +104,6 @@ fn a_cluster_beyond_the_limits_is_refused_and_stays_as_it_was() {
         let mut state = new_cluster();
         let error = state.build(ChangeName::Action, change, Lang::En).unwrap_err();
         assert!(error.contains(message), "{error}");
-        assert_eq!(state.plan(), Some(Plan::default()));
+        assert_eq!(state.plan(), Some(&Plan::default()));
     }
 }

@@ -89,7 +89,7 @@ fn an_outcome_says_that_the_run_ends_before_its_evictions() {
 fn a_run_lasts_until_the_slowed_zone_has_lost_its_pods() {
     let mut plan = Plan::default();
     plan.resize_zone('a', 60);
-    let state = opened_setup(Setup::new(Start::Built(plan))).then(|state| {
+    let state = built(plan).then(|state| {
         for (zone, count) in [(0, 40), (1, 4)] {
             state.inject(FaultKind::Down, FaultTarget::First { zone, count });
         }
@@ -122,11 +122,7 @@ fn a_run_lasts_until_the_slowed_zone_has_lost_its_pods() {
 
 #[test]
 fn pods_are_ready_again_after_a_short_outage() {
-    let failed = opened_setup(Setup::new(Start::Built(Plan::default()))).then(add(
-        5,
-        FaultKind::Down,
-        FaultTarget::Node(0),
-    ));
+    let failed = built(Plan::default()).then(add(5, FaultKind::Down, FaultTarget::Node(0)));
     assert!(
         failed
             .shown()

@@ -54,10 +54,10 @@ items:
 
 /// With `replaces`, only a part of the dump is simulated, as in a large one.
 fn opened(text: &str, replaces: Option<bool>) -> NodesState {
-    let mut setup = Setup::new(Start::Observed(
-        read_state(Inputs::one("dump.yaml", text.as_bytes().to_vec())).into(),
-    ));
-    (setup.settings.nodes.replaces, setup.settings.is_partial) = (replaces, replaces.is_some());
+    let mut inputs = Inputs::one("dump.yaml", text.as_bytes().to_vec());
+    inputs.controllers.take_if(|_| replaces.is_some());
+    let mut setup = Setup::new(Start::Observed(read_state(inputs).into()));
+    setup.settings.nodes.replaces = replaces;
     opened_setup(setup)
 }
 

@@ -15,14 +15,8 @@ fn a_generated_cluster_has_the_requested_size_within_the_limits() {
         ["zone-a-01", "zone-c-20"]
     );
     assert_eq!(roster.zones[1].nodes, 20..40);
-    let check = |size| {
-        let state = LensState {
-            options: json!({ "generate": size }),
-            ..LensState::at_start(LensSource::Preset("one-node".to_owned()))
-        };
-        earlier_start(&state, Lang::En).map(drop)
-    };
-    assert_eq!(check(topology(3, 1667, 30)), Ok(()));
+    assert_eq!(check_size(Lang::En, 3 * 1667, 3 * 1667 * 30), Ok(()));
+    let check = |size| earlier_preset("one-node", json!({ "generate": size })).map(drop);
     for (size, error) in [
         (topology(0, 1, 1), "no Nodes"),
         (topology(10, 1, 1), "9 zones"),

@@ -13,6 +13,8 @@ use crate::cluster::Source;
 use crate::lenses::deletion::model::Opened;
 use crate::state::*;
 use crate::store::{ClusterState, DocumentStore, OpenDocument};
+use crate::stored::StoredState;
+use crate::stored::tests::{assert_released_states, restored, try_restore};
 use kubeloupe_core::job::run_to_completion;
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::{Document, Editor};
@@ -166,23 +168,15 @@ fn preset(slug: &str) -> NodesState {
 }
 
 /// Opens the state that an earlier release saved.
-fn earlier(state: &LensState, minor: Option<u32>) -> Result<NodesState, String> {
-    let setup = Setup {
-        minor,
-        ..Setup::new(earlier_start(state, Lang::En)?.unwrap())
-    };
-    let open = loaded(&Editor::new(Document::new(setup)));
-    earlier_editor(open, state, Lang::En).map(NodesState::of_editor)
+fn earlier_preset(slug: &str, options: Value) -> Result<NodesState, String> {
+    let stored = StoredState::of_json(json!({ "nodes": { "preset": slug, "at": 0, "options": options } }));
+    try_restore(&stored.unwrap()).map(|(editor, _)| NodesState::of_editor(editor))
 }
 
-fn earlier_preset(slug: &str, options: Value) -> Result<NodesState, String> {
-    earlier(
-        &LensState {
-            options,
-            ..LensState::at_start(LensSource::Preset(slug.to_owned()))
-        },
-        None,
-    )
+fn built(plan: Plan) -> NodesState {
+    let mut file = json!({ "kubeloupe": "v2" });
+    plan.write_to(&mut file);
+    opened_setup(Setup::new(Start::of_authored_file(file)))
 }
 
 fn script(text: &str) -> ScenarioSource {

@@ -23,17 +23,8 @@ fn run_totals(state: &NodesState, side: usize) -> Option<Value> {
 
 #[test]
 fn released_links_and_stored_states_open_in_the_same_state() {
-    assert_released_states(Lens::Nodes, |saved| {
-        let state = earlier(
-            &saved
-                .lenses
-                .iter()
-                .find(|state| state.0 == Lens::Nodes)
-                .unwrap()
-                .1,
-            saved.minor,
-        )
-        .unwrap();
+    assert_released_states(Lens::Nodes, |stored| {
+        let state = NodesState::of_editor(restored(&stored));
         let picture = ZonePicture::with_limiter(&state.shown().history, VIEWPORT, Lang::En, true);
         let groups = picture.draw(state.cursor()).groups;
         // A zone's key is `zone:INDEX:STATE`.

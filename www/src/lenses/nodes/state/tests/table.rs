@@ -39,7 +39,7 @@ fn outcome(state: &NodesState) -> Option<Outcome> {
 #[test]
 fn only_new_files_open_with_the_table_and_others_can_ask_for_it() {
     assert_eq!(outcome(&single_replica()), Some(Outcome::Interrupted));
-    for state in [manifests(WEB), sample(true)] {
+    for state in [manifests(WEB), sample()] {
         assert!(state.offers_table() && !state.shows_table());
         assert!(outcome(&state.then(|state| state.set_shows_table(true))).is_some());
     }

@@ -26,7 +26,7 @@ fn failed_clusters() -> [(NodesState, ObjectRef); 4] {
         (file(&scenario_file(&opened)), web.clone()),
         (created.then(fail()), web.clone()),
         (opened, web),
-        (sample(true).then(fail()), deployment("shop", "web")),
+        (sample().then(fail()), deployment("shop", "web")),
     ]
 }
 
@@ -114,7 +114,7 @@ fn a_workload_gets_one_budget_which_its_menu_then_changes() {
 fn no_single_one_of_simultaneous_failures_is_blamed() {
     let fail =
         |state: NodesState, zone| state.then(|state| state.inject(FaultKind::Down, FaultTarget::Zone(zone)));
-    let failed = (0..3).fold(sample(true), fail);
+    let failed = (0..3).fold(sample(), fail);
     let steps = Vec::from_iter(
         failed
             .shown()

@@ -6,7 +6,7 @@ use crate::cluster::Sample;
 use crate::lenses::deletion::model::{Edit, MenuAction, edited};
 use crate::lenses::nodes::text::caption;
 use crate::ui::Move;
-use kubeloupe_engine::document::{ChangeName, RunMoment};
+use kubeloupe_engine::document::ChangeName;
 
 pub const WEB: &str = "
 apiVersion: apps/v1
@@ -34,10 +34,12 @@ pub fn manifests(text: &str) -> NodesState {
     opened_setup(Setup::new(Start::of_manifests(text, true).unwrap()))
 }
 
-pub fn sample(has_zones: bool) -> NodesState {
-    opened_setup(Setup::new(
-        Start::of_sample(Sample::BASIC, MINOR, has_zones).unwrap(),
-    ))
+pub fn sample() -> NodesState {
+    opened_setup(Setup::new(Start::of_sample(Sample::BASIC, MINOR).unwrap()))
+}
+
+fn sample_without_nodes() -> NodesState {
+    opened_setup(Setup::new(Start::sample_without_nodes()))
 }
 
 pub fn edit(change: impl FnOnce(&mut EditableStart)) -> impl FnOnce(&mut NodesState) {
@@ -74,7 +76,7 @@ fn resize(zone: &str, count: u32) -> impl FnOnce(&mut NodesState) {
 #[test]
 fn only_a_cluster_without_nodes_gets_three_zones() {
     let blank = opened_setup(Setup::new(Start::blank("new".to_owned(), MINOR)));
-    for (state, count) in [(blank, 1), (sample(true), 4), (manifests(WEB), 4)] {
+    for (state, count) in [(blank, 1), (sample(), 4), (manifests(WEB), 4)] {
         assert_eq!(node_counts(&state), [count; 3]);
         assert!(caption(Lang::En, &state, state.shown()).starts_with("Each node has 4 CPUs and 16Gi"));
         assert!(!state.can_add_default_zones());
@@ -84,7 +86,7 @@ fn only_a_cluster_without_nodes_gets_three_zones() {
 
 #[test]
 fn next_fails_the_suggested_zone_once() {
-    let failed = sample(true).then(|state| state.go(Move::Next));
+    let failed = sample().then(|state| state.go(Move::Next));
     assert_eq!(failed.totals(), [4, 4, 1]);
     let later = failed.then(|state| state.go(Move::Next));
     assert!(later.cursor() > Time::START && later.document().actions.len() == 1);
@@ -94,7 +96,7 @@ fn next_fails_the_suggested_zone_once() {
 #[test]
 fn the_suggestion_takes_back_a_deletion_that_has_left_no_pod() {
     let deletion = json!({ "delete": { "kind": "Deployment", "namespace": "shop", "name": "web" } });
-    let deleted = sample(true).then(|state| state.add_requests(vec![deletion]));
+    let deleted = sample().then(|state| state.add_requests(vec![deletion]));
     assert_eq!(deleted.suggestion(), None, "the deletion has steps left");
     let failed = deleted
         .after(|state| state.jump_to(at(60)))
@@ -111,28 +113,6 @@ fn the_suggestion_takes_back_a_deletion_that_has_left_no_pod() {
 }
 
 #[test]
-fn a_link_to_the_sample_has_zones_only_if_it_was_made_with_them() {
-    for has_zones in [false, true] {
-        let mut shared = SharedCluster::of_document(sample(has_zones).document(), RunMoment::START).unwrap();
-        shared.scenario["sample"] = "basic".into();
-        let saved = SavedState {
-            minor: Some(MINOR),
-            cluster: Some(shared),
-            ..SavedState::default()
-        };
-        let content = saved.to_json().unwrap();
-        assert_eq!(content.get("zones").is_some(), has_zones);
-        let start = SavedState::from_json(&content)
-            .unwrap()
-            .cluster
-            .unwrap()
-            .start()
-            .unwrap();
-        assert_eq!(opened_setup(Setup::new(start)).error.is_none(), has_zones);
-    }
-}
-
-#[test]
 fn added_nodes_get_the_assumed_labels() {
     let agent = "{ apiVersion: apps/v1, kind: DaemonSet, metadata: { name: a }, spec: { selector: { matchLabels: { app: a } }, template: {
         metadata: { labels: { app: a } }, spec: { nodeSelector: { pool: a }, containers: [{ name: a, image: a }] } } } }";
@@ -146,7 +126,7 @@ fn adding_zones_moves_the_pods_there_and_can_be_undone() {
     let tree = "kubeloupe: v1\ntree: |\n  Deployment/web\n    ReplicaSet/web-1\n      Pod/web-1-a\n";
     let long_form = r#"{"kubeloupe": "v1", "objects": [{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "namespace": "default"}}]}"#;
     for (state, pods) in [
-        (sample(false), 2),
+        (sample_without_nodes(), 2),
         (
             opened_setup(Setup::new(
                 Start::of_manifests(&[WEB, BOUND_POD].concat(), false).unwrap(),
@@ -204,7 +184,7 @@ fn pods_avoid_nodes_that_were_made_too_small() {
 
 #[test]
 fn refused_edits_of_zones_change_nothing() {
-    let mut state = sample(true).after(resize("zone-b", 0)).after(resize("zone-c", 0));
+    let mut state = sample().after(resize("zone-b", 0)).after(resize("zone-c", 0));
     for (result, message) in [
         (state.resize_zone("zone-a", 0, Lang::En), "at least one node"),
         (
@@ -222,7 +202,7 @@ fn refused_edits_of_zones_change_nothing() {
 fn drawing_keeps_the_zones_and_their_setting() {
     let has_zonal_volumes =
         |state: &NodesState| state.loaded.as_ref().unwrap().scenario.config.has_zonal_volumes();
-    let state = sample(true).then(resize("zone-a", 2));
+    let state = sample().then(resize("zone-a", 2));
     assert!(has_zonal_volumes(&state));
     let state = state.after(edit(|start| start.set_zonal_volumes(false)));
     let source = state.open.cluster.source.as_ref().unwrap();
@@ -239,7 +219,7 @@ fn drawing_keeps_the_zones_and_their_setting() {
 
 #[test]
 fn added_workloads_get_unused_names_and_run() {
-    let state = sample(true).then(edit(|start| {
+    let state = sample().then(edit(|start| {
         ["Deployment", "StatefulSet", "StatefulSet"]
             .into_iter()
             .for_each(|kind| start.add_workload(kind))
@@ -278,7 +258,7 @@ fn a_relabelled_node_fails_with_its_new_zone() {
 #[test]
 fn running_pods_are_not_called_pending_when_a_node_is_added() {
     let node = json!({ "create": { "apiVersion": "v1", "kind": "Node", "metadata": { "name": "added" } } });
-    for state in [sample(false), manifests(WEB)] {
+    for state in [sample_without_nodes(), manifests(WEB)] {
         let state = state.then(|state| state.add_requests(vec![node.clone()]));
         let fates = state
             .shown()

@@ -115,7 +115,7 @@ fn object_that_a_controller_created_cannot_be_edited() {
 
 #[test]
 fn default_sample_is_at_rest_and_has_no_verdict() {
-    let opened = Opened::new(Start::of_sample(Sample::BASIC, 37, true).unwrap());
+    let opened = Opened::new(Start::of_sample(Sample::BASIC, 37).unwrap());
     assert!(opened.source().notes.is_empty() && !opened.source().is_snapshot());
     assert!(!crate::state::is_private(opened.editor.document()));
     let catalog = &opened.source().catalog;
@@ -153,8 +153,12 @@ fn drawn_pods_run_on_existing_nodes() {
 #[test]
 fn zones_add_no_key_step_and_no_time_to_a_deletion() {
     for cascade in [Cascade::Background, Cascade::Foreground, Cascade::Orphan] {
-        let [without, with] = [false, true].map(|has_zones| {
-            let mut opened = Opened::new(Start::of_sample(Sample::BASIC, 37, has_zones).unwrap());
+        let [without, with] = [
+            Start::sample_without_nodes(),
+            Start::of_sample(Sample::BASIC, 37).unwrap(),
+        ]
+        .map(|start| {
+            let mut opened = Opened::new(start);
             let web = opened.source().catalog.find("Deployment", "shop", "web").unwrap();
             opened.start_deletion(&[web], cascade);
             let (pods, run) = (final_pods(&mut opened), opened.run().unwrap());
@@ -178,7 +182,7 @@ fn a_provided_node_is_shown_once_an_action_names_it() {
         (json!({ "cordon": node }), &["zone-a-01"]),
         (json!({ "fault": { "nodeOutage": node } }), &["zone-a-01"]),
     ] {
-        let mut opened = Opened::new(Start::of_sample(Sample::BASIC, 37, true).unwrap());
+        let mut opened = Opened::new(Start::of_sample(Sample::BASIC, 37).unwrap());
         let is_down = request["fault"].is_object();
         opened.act(Operation::Requests(vec![request]));
         final_pods(&mut opened);

@@ -1,6 +1,7 @@
 use super::*;
 use crate::lenses::deletion::model::tests::open;
 use crate::state::{Inputs, SharedCluster};
+use crate::stored::read_drawing;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Duration;
@@ -128,13 +129,13 @@ fn exported_scenario_has_the_same_objects() {
         assert_eq!(identity(&read.cluster, one), identity(&document.cluster, other));
     }
     // The stored form is the same scenario.
-    let stored = StoredDrawing::parse(&stored_text(&document, 7).unwrap()).unwrap();
+    let stored = read_drawing(&stored_text(&document, 7).unwrap()).unwrap().0;
     assert_eq!((stored.title.as_str(), stored.updated), ("drawn", 7));
     assert_eq!(
         stored.saved.cluster.unwrap().scenario["objects"],
         document.to_scenario(&[], Cascade::Background)["objects"]
     );
-    assert!(StoredDrawing::parse("{}").is_none() && StoredDrawing::parse("no JSON").is_none());
+    assert!(read_drawing("{}").is_none() && read_drawing("no JSON").is_none());
     let large = InitialState {
         title: "x".repeat(stored::MAX_STORED_BYTES),
         ..document
@@ -209,7 +210,7 @@ fn manifests_include_ownership_cycles() {
 #[test]
 fn the_object_count_of_a_drawing_omits_its_namespace() {
     for (document, expected) in [(blank(), 0), (chain().0, 4)] {
-        let stored = StoredDrawing::parse(&stored_text(&document, 0).unwrap()).unwrap();
+        let stored = read_drawing(&stored_text(&document, 0).unwrap()).unwrap().0;
         assert_eq!([document.object_count(), stored.object_count], [expected; 2]);
     }
 }

@@ -1,7 +1,7 @@
 //! Reads the links and browser storage that `tests/compat` has recorded from each release. Each lens has a test that
 //! replays them.
 
-use super::SavedState;
+use super::{StoredState, of_link, storage};
 use crate::state::Lens;
 
 use serde_json::Value;
@@ -36,7 +36,7 @@ pub fn recorded_cases(section: &str) -> Vec<(String, Value)> {
 
 /// Checks every link and stored state of a lens. `open` returns the state with the keys that `app.json` has for that
 /// lens. Each recorded key must have the same value.
-pub fn assert_released_states(lens: Lens, open: impl Fn(SavedState) -> Value) {
+pub fn assert_released_states(lens: Lens, open: impl Fn(StoredState) -> Value) {
     let (mut count, mut mismatches) = (0, Vec::new());
     for (name, case) in ["links", "storage"].into_iter().flat_map(recorded_cases) {
         if case["state"]["screen"].as_str().unwrap_or("deletion") != lens.slug() {
@@ -45,15 +45,11 @@ pub fn assert_released_states(lens: Lens, open: impl Fn(SavedState) -> Value) {
         // A test's output is only shown if it fails. This names the case of a panic.
         println!("{name}");
         // `lenses::tests::stored_clusters` opens the cases that have only a saved cluster.
-        let Some(saved) = recorded_state(&case) else {
+        let Some(stored) = recorded_state(&case) else {
             continue;
         };
-        assert!(case["storage"].is_object() || saved.lens() == lens);
-        // The tests of these lenses read the lens's own state, which `#v4/` lacks. `app.test.mjs` opens such cases.
-        if matches!(lens, Lens::Nodes | Lens::Expectations) && saved.lenses.is_empty() {
-            continue;
-        }
-        let state = open(saved);
+        assert!(case["storage"].is_object() || stored.saved.lens() == lens);
+        let state = open(stored);
         for (key, recorded) in case["state"].as_object().unwrap() {
             // The releases drew no zones in a small cluster with a drain, so they could record none.
             let was_not_drawn = key == "zones" && recorded.as_array().is_some_and(Vec::is_empty);
@@ -85,15 +81,17 @@ fn agrees(key: &str, actual: Option<&Value>, recorded: &Value) -> bool {
 }
 
 /// Decodes a case's link, the state that was carried over a crash, or the state before a reload, if it has one.
-pub fn recorded_state(case: &Value) -> Option<SavedState> {
+pub fn recorded_state(case: &Value) -> Option<StoredState> {
     let session = &case["storage"]["session"];
     if let Some(text) = session["kubeloupe.carried"].as_str() {
-        return Some(SavedState::of_text(text).unwrap());
+        return Some(StoredState::of_text(text).unwrap());
     }
     if let Some(text) = session["kubeloupe.state"].as_str() {
-        let record: Value = serde_json::from_str(text).unwrap();
-        return Some(SavedState::from_json(&record["state"]).unwrap());
+        let mut state = text.parse::<Value>().unwrap()["state"].take();
+        let shown = case["state"]["screen"].as_str().and_then(Lens::from_slug);
+        storage::split_lenses(&mut state, shown.unwrap_or_default(), false);
+        return Some(StoredState::of_json(state).unwrap());
     }
     let link = case["hash"].as_str().filter(|_| case["storage"].is_null())?;
-    Some(SavedState::from_link(link).unwrap().unwrap())
+    Some(of_link(link))
 }
