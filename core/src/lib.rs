@@ -69,31 +69,26 @@
 
 extern crate alloc;
 
-#[doc(hidden)]
-pub mod agents;
 pub mod analyse;
 pub mod apiserver;
 pub mod controllers;
-#[doc(hidden)]
-pub mod gc;
 pub mod hash;
 #[doc(hidden)]
 pub mod informer;
-mod interface;
 #[doc(hidden)]
-pub mod job;
+pub mod kept_fields;
+#[doc(hidden)]
+pub mod kubelet;
 mod model;
-#[doc(hidden)]
-pub mod namespace;
-#[doc(hidden)]
-pub mod nodes;
 pub mod object;
 #[doc(hidden)]
 pub mod queue;
-pub mod sim;
-pub mod versions;
 #[doc(hidden)]
-pub mod workloads;
+pub mod scheduler;
+pub mod sim;
+#[doc(hidden)]
+pub mod slices;
+pub mod versions;
 
 /// A hash map that iterates in the order of insertion, so that hashes never affect a result.
 pub type Map<K, V> = indexmap::IndexMap<K, V, rustc_hash::FxBuildHasher>;

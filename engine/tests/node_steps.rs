@@ -1,7 +1,7 @@
 //! The steps of the nodes view contain every turning point of a run.
 
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::nodes::Limiter;
+use kubeloupe_core::controllers::node_lifecycle::Limiter;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::internal::Random;
 use kubeloupe_core::sim::{Actor, Effect};

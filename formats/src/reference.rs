@@ -1,7 +1,7 @@
 //! Object references in scenario files and reports: `Kind namespace/name` or `Kind name`, optionally with `#uid`.
 
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{KindId, KindSource, Name, Object, ObjectKey};
 use std::fmt;
 

@@ -1,7 +1,7 @@
 //! Reads a DOT graph, compares it with a simulated one, and reads it as a dump.
 #![no_main]
 
-use kubeloupe_core::gc::DotForm;
+use kubeloupe_core::controllers::garbage_collector::{DotForm};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dot::{self, SimulatedGraph};
 use kubeloupe_formats::dump::{Options, read_dump};

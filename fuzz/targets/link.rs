@@ -27,7 +27,7 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
-use kubeloupe_core::job::{WorkBudget, run_to_completion};
+use kubeloupe_core::slices::{WorkBudget, run_to_completion};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::seeds;

@@ -2,7 +2,7 @@
 
 use crate::support::read_data;
 use kubeloupe_core::analyse::Cascade;
-use kubeloupe_core::gc::DotForm;
+use kubeloupe_core::controllers::garbage_collector::DotForm;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dot::{Difference, DotGraph, SimulatedGraph, diff, read};
 use kubeloupe_formats::dump::{Note, Options, read_dump};

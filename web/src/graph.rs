@@ -5,7 +5,7 @@ use crate::error::{input_error, invalid_option_error};
 use crate::sources::budget_bytes;
 use crate::versions::parse_version_choice;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::gc::DotForm;
+use kubeloupe_core::controllers::garbage_collector::DotForm;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dot::{GraphDiff, SimulatedGraph, read};
 use kubeloupe_formats::dump::internal::DumpReader;

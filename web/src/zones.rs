@@ -4,7 +4,7 @@ use crate::Sources;
 use crate::error::{input_error, internal_error, js_error};
 use crate::options::CommandOptions;
 use crate::value::to_json;
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_engine::zone_table::{InputOptions, NoPatch, Patch, TableError, ZoneTable, read_input};
 use kubeloupe_formats::text::Lang;
 use std::cell::Cell;

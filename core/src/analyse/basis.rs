@@ -1,7 +1,7 @@
 //! What each finding of a forecast rests on. Only evidence gives a final verdict. A guess becomes a limit, which gives
 //! "cannot tell" and which the user can accept.
 //!
-//! The checks in [`LIMITS`](crate::controllers::LIMITS) are guesses by definition, so they are not listed here.
+//! The checks in [`LIMITS`](crate::analyse::limits::LIMITS) are guesses by definition, so they are not listed here.
 
 use super::{Caveat, Concern, Impact, ObjectOutcome, Outage, Verdict, WaitsFor};
 use crate::Map;

@@ -4,19 +4,23 @@ use super::endangered_data::add_endangered_claims;
 use super::outages::{add_service_outages, may_recover, outages};
 use super::{Cascade, Impact, ObjectOutcome, Verdict};
 use crate::Set;
-use crate::controllers::disks;
+use crate::analyse::limits;
+use crate::analyse::limits::{Changes, ReadinessChange, ServiceState, add_ons};
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
-use crate::controllers::limits::{self, Changes, ReadinessChange, ServiceState, add_ons};
-use crate::controllers::references::{Purpose, is_missing_config_map, required_objects};
-use crate::controllers::scheduling::{self, Cycle, FilterFailure, Shortage};
-use crate::controllers::startup::{self, StartupBlocker};
+use crate::controllers::reconcile::pods;
+use crate::controllers::reconcile::references::{Purpose, is_missing_config_map, required_objects};
+use crate::controllers::storage::disks;
+use crate::controllers::storage::volumes;
 use crate::controllers::{
-    ControllerSet, ReconcileContext, RetentionReason, operators, pods, skips_reclaim_policy, stateful_set,
-    volumes,
+    ControllerSet, ReconcileContext, RetentionReason, operators, skips_reclaim_policy, stateful_set,
 };
+use crate::kubelet::startup;
+use crate::kubelet::startup::StartupBlocker;
 use crate::model::ControllerId;
 use crate::model::Rule;
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey, PodPhase};
+use crate::scheduler;
+use crate::scheduler::{Cycle, FilterFailure, Shortage};
 use crate::sim::World;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -427,7 +431,7 @@ fn scheduling_concern(cx: &mut ReconcileContext<'_>, pod: &Object) -> Concern {
         }
     }
     let is_cordoned = |node: &&Object| {
-        crate::controllers::placement::untolerated_taint(
+        crate::controllers::reconcile::placement::untolerated_taint(
             cx,
             &fields["spec"],
             node,
@@ -450,13 +454,11 @@ fn startup_concern(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<Conc
         .get_active(key)
         .filter(|pod| pods::phase(pod) == PodPhase::Pending)?;
     Some(match startup::startup_blocker(cx, pod) {
-        None if pods::node_name(pod) != Name::EMPTY
-            && crate::controllers::containers::is_managed(cx, pod) =>
-        {
+        None if pods::node_name(pod) != Name::EMPTY && crate::kubelet::containers::is_managed(cx, pod) => {
             return None;
         }
         None if pods::node_name(pod) != Name::EMPTY => Concern::NodeUnresponsive,
-        None => match scheduling::shortage(cx, pod) {
+        None => match scheduler::shortage(cx, pod) {
             Some(Shortage::Resources) => Concern::NoRoom,
             Some(Shortage::AntiAffinity) => Concern::AntiAffinity,
             None => scheduling_concern(cx, pod),

@@ -3,7 +3,7 @@
 use super::Impact;
 use crate::Set;
 use crate::controllers::eviction::{BUDGET, DrainEnd, Hold};
-use crate::controllers::pods;
+use crate::controllers::reconcile::pods;
 use crate::model::DrainOptions;
 use crate::object::{Duration, Name, ObjectKey};
 use crate::sim::World;
@@ -67,7 +67,7 @@ pub(super) fn input_limits(
         if !cx.knows_kind(BUDGET) && !options.disable_eviction {
             limits.push(("unseen-budgets", nodes.to_vec()));
         }
-        limits.extend(crate::controllers::limits::drain_limits(cx, nodes));
+        limits.extend(crate::analyse::limits::drain_limits(cx, nodes));
         let pods = nodes
             .iter()
             .filter_map(|node| cx.get(*node))

@@ -2,11 +2,13 @@
 
 use super::Concern;
 use crate::Set;
-use crate::controllers::disks;
+use crate::analyse::limits::Changes;
 use crate::controllers::kinds::{CLAIM, NODE, VOLUME};
-use crate::controllers::limits::Changes;
 use crate::controllers::operators::is_operator_finalizer;
-use crate::controllers::{ReconcileContext, json_str, placement, pods, values_at_path, volumes};
+use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::storage::disks;
+use crate::controllers::storage::volumes;
+use crate::controllers::{ReconcileContext, json_str, values_at_path};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 

@@ -8,10 +8,10 @@ use super::{Baseline, Forecast, ForecastRun, ObjectOutcome, Outage, Reason, Verd
 use crate::Map;
 use crate::controllers::kinds::NAMESPACE;
 use crate::controllers::operators::is_operator_finalizer;
-use crate::job::{Job, RestartableJob, SLICE_STEPS, WorkBudget};
 use crate::model::DrainOptions;
 use crate::model::{Cluster, Rule};
 use crate::object::{Name, ObjectKey};
+use crate::slices::{Job, RestartableJob, SLICE_STEPS, WorkBudget};
 use alloc::vec::Vec;
 
 /// What a deletion does.
@@ -27,13 +27,13 @@ pub struct Impact {
     pub caveats: Vec<Caveat>,
     /// What stops working.
     pub outages: Vec<Outage>,
-    /// The id of each [limit of the simulation](crate::controllers::LIMITS) that affects the result, with the objects
+    /// The id of each [limit of the simulation](crate::analyse::limits::LIMITS) that affects the result, with the objects
     /// involved.
     pub simulation_limits: Vec<(&'static str, Vec<ObjectKey>)>,
     /// Whether outages and limits were looked for, which is done only on a snapshot.
     pub is_assessed: bool,
     /// The requests that a webhook or a policy may refuse.
-    pub admission_risks: Vec<crate::controllers::AdmissionRisk>,
+    pub admission_risks: Vec<crate::analyse::limits::AdmissionRisk>,
     /// The claims of the deleted pods' generic ephemeral volumes.
     pub ephemeral_claims: crate::Set<ObjectKey>,
     /// The custom kinds whose deletion the user has declared harmless.
@@ -45,12 +45,12 @@ pub struct Impact {
     /// The new pods that get no node.
     pub unscheduled_pods: Vec<ObjectKey>,
     /// The Services that are down, interrupted or removed.
-    pub services: Vec<crate::controllers::ServiceImpact>,
+    pub services: Vec<crate::analyse::limits::ServiceImpact>,
     /// Each deleted Secret that a known operator creates again, with the object that makes it do so.
     pub restored_secrets: Vec<(ObjectKey, ObjectKey)>,
     /// The outages that end once one of `restored_secrets` exists again.
     pub conditional_outages: Vec<Outage>,
-    /// The harmless effect of each deleted object of a [known add-on](crate::controllers::ADD_ON_KINDS).
+    /// The harmless effect of each deleted object of a [known add-on](crate::analyse::limits::ADD_ON_KINDS).
     pub known_effects: Vec<(&'static str, ObjectKey)>,
     /// The limits that the user has accepted, each as `LIMIT:OBJECT`.
     pub accepted_limits: Vec<alloc::string::String>,
@@ -179,7 +179,7 @@ impl Verdict {
     }
 }
 
-/// Computes an [`Impact`] in [slices](crate::job). If the forecast leaves objects waiting for operators, the run
+/// Computes an [`Impact`] in [slices](crate::slices). If the forecast leaves objects waiting for operators, the run
 /// continues with a second stage, in which simulated operators remove their finalizers. The second stage runs only on a
 /// [snapshot](crate::model::Config::is_snapshot).
 #[derive(Clone, Debug)]

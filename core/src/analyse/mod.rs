@@ -14,6 +14,7 @@ pub mod drains;
 mod endangered_data;
 mod gitops;
 mod impact;
+pub(crate) mod limits;
 mod net_effect;
 mod object_id;
 mod observer;
@@ -34,6 +35,8 @@ pub mod internal {
     pub use super::assumptions::{assumed_owners, unconfirmed_pods};
     pub use super::caveats::{Caveat, Concern};
     pub use super::impact::{Impact, ImpactRun};
+    pub use super::limits::add_ons::ADD_ON_KINDS;
+    pub use super::limits::{AdmissionRisk, LIMITS, Limit, ServiceImpact, ServiceState, built_in_effect};
     pub use super::observer::Observer;
     pub use super::outages::Outage;
     pub use super::run::{

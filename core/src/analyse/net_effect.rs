@@ -3,10 +3,10 @@
 
 use super::object_id::{ObjectId, Uids};
 use super::{Baseline, ExplanationStep, ObjectOutcome, Reason, Verdict, WaitsFor};
+use crate::controllers::workloads::controller_of;
 use crate::model::{Identity, Rule};
 use crate::object::{KindId, Name, Object};
 use crate::sim::World;
-use crate::workloads::controller_of;
 use alloc::vec::Vec;
 
 /// Identifies a created object by its kind, its namespace and, if its controller existed at the start, the controller's
@@ -99,7 +99,7 @@ pub(super) fn reduce(
 /// Adds the pods that use a stuck claim to what the claim waits for.
 pub(super) fn add_claim_users(world: &mut World, verdicts: &mut [Verdict]) {
     use crate::controllers::kinds::{CLAIM, POD};
-    use crate::controllers::volumes::{mounts, pod_uses_claim};
+    use crate::controllers::storage::volumes::{mounts, pod_uses_claim};
     world.with_reconcile_context(|cx| {
         let stuck_claims = verdicts
             .iter_mut()

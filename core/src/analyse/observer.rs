@@ -4,9 +4,9 @@ use super::run::RunView;
 use super::run_log::RunLog;
 use super::{Baseline, Verdict};
 use crate::Set;
-use crate::job::{WorkBudget, run_to_completion};
 use crate::object::{Name, Object, Time};
 use crate::sim::{Effect, World};
+use crate::slices::{WorkBudget, run_to_completion};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

@@ -1,17 +1,17 @@
 //! Finds what stops working after a deletion.
 
 use crate::Set;
+use crate::analyse::limits::AdmissionRisk;
+use crate::analyse::limits::{Changes, ServiceImpact, ServiceState, has_unsimulated_controller, workload_of};
 use crate::controllers::admission::LIMIT_RANGE;
 use crate::controllers::admission::refusal::{Refusal, refusal};
 use crate::controllers::kinds::{CLAIM, DEPLOYMENT, JOB, POD, REPLICA_SET, SERVICE_ACCOUNT};
-use crate::controllers::limits::{
-    Changes, ServiceImpact, ServiceState, has_unsimulated_controller, workload_of,
-};
-use crate::controllers::references::{self, Purpose, WORKLOAD_KINDS};
-use crate::controllers::startup::{StartupBlocker, startup_blocker};
-use crate::controllers::{
-    AdmissionRisk, ControllerSet, ReconcileContext, job, json_array, json_str, placement, pods, routes,
-};
+use crate::controllers::reconcile::references;
+use crate::controllers::reconcile::references::{Purpose, WORKLOAD_KINDS};
+use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::services::routes;
+use crate::controllers::{ControllerSet, ReconcileContext, job, json_array, json_str};
+use crate::kubelet::startup::{StartupBlocker, startup_blocker};
 use crate::model::ControllerId;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
@@ -295,7 +295,7 @@ pub(super) fn may_recover(
 /// Whether a controller that is not simulated may replace the pod, or a deleted workload that controls it.
 fn has_unsimulated_ancestor(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, pod: &Object) -> bool {
     let deleted_controller = |object: &&Object| {
-        let uid = crate::workloads::controller_of(object)?.uid;
+        let uid = crate::controllers::workloads::controller_of(object)?.uid;
         changes
             .deleted
             .iter()

@@ -1,8 +1,8 @@
 //! Resolves owner references, and finds objects that only an ownership cycle keeps alive.
 
 use crate::apiserver::ApiServer;
-use crate::job::WorkBudget;
 use crate::object::{Kinds, Name, Object, ObjectKey, OwnerReference};
+use crate::slices::WorkBudget;
 use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;

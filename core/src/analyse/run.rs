@@ -6,14 +6,14 @@ use super::net_effect::{CreationKey, creation_key};
 use super::object_id::{ObjectId, Uids};
 use super::run_log::RunLog;
 use super::{Forecast, ForecastQuery, ObjectOutcome};
+use crate::analyse::limits::ReadinessChange;
 use crate::controllers::eviction::DrainEnd;
-use crate::controllers::limits::ReadinessChange;
-use crate::job::{SLICE_STEPS, WorkBudget, run_to_completion};
 use crate::model::Command;
 use crate::model::DrainOptions;
 use crate::model::{Cluster, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Name, Object, ObjectKey, Time};
 use crate::sim::{Action, Effect, Effects, Fault, Schedule, World};
+use crate::slices::{SLICE_STEPS, WorkBudget, run_to_completion};
 use crate::{Map, Set};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
@@ -183,7 +183,7 @@ impl ForecastRun {
 
     /// Copies one large store of the world, such as a cache, that this run still shares with a clone, and returns whether
     /// it copied one. The next step would otherwise copy all shared stores at once, so callers that work in
-    /// [slices](crate::job) call this until it returns `false`.
+    /// [slices](crate::slices) call this until it returns `false`.
     pub fn unshare(&mut self) -> bool {
         let is_idle = self.end.is_some()
             || self.query.delete.is_empty() && self.drained_nodes.is_empty() && self.world.is_quiescent();
@@ -386,7 +386,7 @@ impl ForecastRun {
         self.end.is_some()
     }
 
-    /// Takes all remaining steps, pausing between time slices, for use in a [`Job`](crate::job::Job).
+    /// Takes all remaining steps, pausing between time slices, for use in a [`Job`](crate::slices::Job).
     pub(crate) async fn run_in_slices(&mut self, work_budget: &mut WorkBudget) {
         while self.unshare() || !self.advance(SLICE_STEPS) {
             work_budget.end_slice().await;
@@ -451,7 +451,7 @@ impl ForecastRun {
         run_to_completion(self.diagnosis_in_slices(coverage, &mut WorkBudget::default()))
     }
 
-    /// [`ForecastRun::diagnosis`] for a [`Job`](crate::job::Job).
+    /// [`ForecastRun::diagnosis`] for a [`Job`](crate::slices::Job).
     pub async fn diagnosis_in_slices(&self, coverage: Coverage, work_budget: &mut WorkBudget) -> Diagnosis {
         debug_assert!(
             self.query.delete.is_empty(),
@@ -477,7 +477,7 @@ impl ForecastRun {
         run_to_completion(self.baseline_in_slices(&mut WorkBudget::default()))
     }
 
-    /// [`ForecastRun::baseline`] for a [`Job`](crate::job::Job).
+    /// [`ForecastRun::baseline`] for a [`Job`](crate::slices::Job).
     pub async fn baseline_in_slices(&self, work_budget: &mut WorkBudget) -> Baseline {
         let requested_at = self.requested_at.unwrap_or(self.world.now());
         let verdicts = derive_verdicts(&self.view(), requested_at, None, work_budget).await;

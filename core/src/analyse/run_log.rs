@@ -3,8 +3,8 @@
 use super::object_id::ObjectId;
 use super::{ExplanationStep, Reason, RejectedPatch};
 use crate::Map;
-use crate::controllers::limits::ReadinessChange;
-use crate::controllers::pods::is_healthy;
+use crate::analyse::limits::ReadinessChange;
+use crate::controllers::reconcile::pods::is_healthy;
 use crate::model::{Change, Identity, Verb};
 use crate::object::{Kinds, Name, Object, OwnerReference, Time};
 use crate::sim::{Actor, Call, Decision, Effect, ReferenceClass, ReferenceClassReason, Rule};

@@ -152,7 +152,7 @@ impl ApiServer {
 
     /// Copies the store if it is large and shared with a clone, and returns whether it did.
     pub(crate) fn unshare(&mut self) -> bool {
-        crate::job::unshare_if_large(self.len(), &mut self.store)
+        crate::slices::unshare_if_large(self.len(), &mut self.store)
     }
 
     /// The objects of one kind in `namespace`, or in all namespaces if `namespace` is the empty name, in etcd key

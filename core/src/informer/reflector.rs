@@ -370,7 +370,7 @@ impl Informer {
 
     /// Copies the store if it is large and still shared with a cloned informer. Returns whether it made a copy.
     pub(super) fn unshare(&mut self) -> bool {
-        crate::job::unshare_if_large(self.len(), &mut self.store)
+        crate::slices::unshare_if_large(self.len(), &mut self.store)
     }
 
     /// Returns whether delivery is paused.

@@ -47,7 +47,7 @@ pub struct Manifest {
 impl Contents {
     /// The fields outside `metadata` that controllers read, as they were when the object with this UID was loaded. The
     /// result is interned JSON with the manifest's structure, which objects with equal fields share.
-    /// [`fields_read`](crate::controllers::fields_read) lists the fields.
+    /// [`fields_read`](crate::kept_fields::fields_read) lists the fields.
     pub fn fields_json(&self, uid: Name) -> Option<Name> {
         self.fields.get(&uid).copied()
     }

@@ -3,12 +3,13 @@
 use super::{
     Action, Actor, Agent, Call, Effect, Effects, Fault, InformerId, Rejected, Rule, Step, Watcher, World,
 };
-use crate::agents::Awaited;
-use crate::agents::StartConstraints;
-use crate::controllers::containers;
-use crate::controllers::startup::{self, StartupBlocker};
+use crate::kubelet::containers;
+use crate::kubelet::startup;
+use crate::kubelet::startup::StartupBlocker;
 use crate::model::{ControllerId, GraphChange, NodeEffect, Request, Response};
 use crate::object::{Name, Time};
+use crate::sim::agents::Awaited;
+use crate::sim::agents::StartConstraints;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 

@@ -1,14 +1,14 @@
 //! Sends the requests of clients, and keeps the [`Manifest`]s that they write.
 
 use super::{Actor, Effects, World};
-use crate::agents::Awaited;
 use crate::apiserver::intern;
 use crate::controllers::kinds::{POD, REPLICA_SET, REVISION};
 use crate::controllers::stateful_set::earlier_template;
+use crate::controllers::workloads::controller_of;
 use crate::hash::CONTROLLER_REVISION_HASH_LABEL;
 use crate::model::{Body, Change, JsonBody, Request, Response, Verb, WatchEvent};
 use crate::object::{Facts, KindId, Manifest, Name, Object, ObjectKey, Reason, merge_fields};
-use crate::workloads::controller_of;
+use crate::sim::agents::Awaited;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;

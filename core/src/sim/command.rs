@@ -2,10 +2,10 @@
 
 use super::World;
 use crate::controllers::kinds::REPLICA_SET;
+use crate::controllers::workloads::controller_of;
 use crate::hash::HASH_LABEL;
 use crate::model::{Actor, Command, Effects, Request, Target, Verb};
 use crate::object::{Facts, Object, ObjectMeta, PodTemplate, Reason};
-use crate::workloads::controller_of;
 use alloc::format;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,8 +1,8 @@
 //! Times the forced detach of zonal volumes, which have no VolumeAttachments.
 
 use super::{Effects, World};
-use crate::controllers::attachments::{AbandonedDisk, DetachWait, assumed_disks, detach_wait};
-use crate::controllers::pods;
+use crate::controllers::reconcile::pods;
+use crate::controllers::storage::attachments::{AbandonedDisk, DetachWait, assumed_disks, detach_wait};
 use crate::model::{Agent, Change, WatchEvent};
 use crate::object::Name;
 use alloc::vec::Vec;

@@ -5,7 +5,7 @@
 
 use super::discovery_state::discovery_fingerprint;
 use super::{DiscoveryState, DueReason, Effect, Effects, Rejected, Rule, Watcher, World};
-use crate::gc::{DeletableResources, Resource};
+use crate::controllers::garbage_collector::{DeletableResources, Resource};
 use crate::model::ControllerId;
 use crate::model::{Cluster, RestMapper, ResyncOutcome};
 use crate::object::{DiscoveryFailure, Time};

@@ -1,4 +1,4 @@
-use crate::gc::{Resource, ResourceSync, SYNC_PERIOD, StartGate};
+use crate::controllers::garbage_collector::{Resource, ResourceSync, SYNC_PERIOD, StartGate};
 use crate::model::{Cluster, RestMapper};
 use crate::object::{DiscoveryFailure, KindId, Time};
 use crate::versions::Switches;

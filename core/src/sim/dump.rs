@@ -4,15 +4,17 @@
 //! list many objects or send heartbeats start when they first have work, so that a forecast does not pay for them.
 
 use super::{Effects, World};
-use crate::agents::Awaited;
 use crate::apiserver::tolerations::add_default_tolerations;
+use crate::controllers::ReconcileContext;
 use crate::controllers::kinds::{CLAIM, DAEMON_SET, NODE, POD};
-use crate::controllers::scheduling;
-use crate::controllers::scheduling::Cycle;
-use crate::controllers::{ReconcileContext, pods, volume_matching};
+use crate::controllers::node_lifecycle::Nodes;
+use crate::controllers::reconcile::pods;
+use crate::controllers::storage::volume_matching;
 use crate::model::{Agent, Change, Knowledge, Request, Verb, WatchEvent};
-use crate::nodes::Nodes;
 use crate::object::{Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time};
+use crate::scheduler;
+use crate::scheduler::Cycle;
+use crate::sim::agents::Awaited;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -93,7 +95,7 @@ impl World {
             self.controllers.agents.suspend(agent, awaited);
         }
         if let Knowledge::Partial(gaps) = &mut Arc::make_mut(&mut self.config).knowledge
-            && let Some(owner) = crate::workloads::controller_of(pod)
+            && let Some(owner) = crate::controllers::workloads::controller_of(pod)
             && let Some(samples) = Arc::make_mut(gaps)
                 .stalled_pods_by_controller
                 .get_mut(&owner.name)
@@ -153,7 +155,7 @@ impl World {
 
 fn fits_nowhere(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     let nodes = Vec::from_iter(cx.list(NODE, None));
-    !scheduling::is_schedulable(cx, pod)
+    !scheduler::is_schedulable(cx, pod)
         || !nodes.is_empty() && Cycle::filter(cx, pod, &nodes).select(cx).is_none()
 }
 

@@ -2,9 +2,8 @@
 
 use super::World;
 use crate::apiserver::{Body, Request, Response, Target, Verb, intern};
-use crate::controllers::eviction::{
-    Answer, BUDGET, Budget, Drain, EvictionOutcome, Hold, MemoryUse, budget, drain,
-};
+use crate::controllers::eviction::{Answer, BUDGET, Budget, Drain, EvictionOutcome, Hold, budget, drain};
+use crate::kubelet::MemoryUse;
 use crate::model::{Actor, Call, DrainOptions, Effect, Effects};
 use crate::object::{Name, Object, ObjectKey, Reason};
 use alloc::boxed::Box;

@@ -5,11 +5,13 @@ use super::client::Unsimulated;
 use super::quota::QUOTA;
 use crate::controllers::admission::refusal::counts_only_pods;
 use crate::controllers::kinds::{CLAIM, JOB, NAMESPACE, NODE, POD, REPLICA_SET, REVISION};
-use crate::controllers::references::{Purpose, WORKLOAD_KINDS, required_objects};
-use crate::controllers::volume_matching::STORAGE_CLASS;
-use crate::controllers::{GroupKind, ReconcileContext, pods, volumes};
+use crate::controllers::reconcile::pods;
+use crate::controllers::reconcile::references::{Purpose, WORKLOAD_KINDS, required_objects};
+use crate::controllers::storage::volume_matching::STORAGE_CLASS;
+use crate::controllers::storage::volumes;
+use crate::controllers::workloads::controller_of;
+use crate::controllers::{GroupKind, ReconcileContext};
 use crate::object::{Facts, KindId, Name, Object, PodPhase};
-use crate::workloads::controller_of;
 use alloc::vec::Vec;
 
 const ADMISSION_GROUP: &str = "admissionregistration.k8s.io";

@@ -1,5 +1,5 @@
 use super::{QueueName, World};
-use crate::gc::Node;
+use crate::controllers::garbage_collector::Node;
 use crate::object::Duration;
 use crate::queue::QueueCounts;
 use alloc::vec::Vec;
@@ -61,7 +61,7 @@ impl World {
     /// The current metrics. A restart of the controllers resets the counters.
     pub fn metrics(&self) -> Metrics {
         let gc = &self.controllers.gc;
-        let workload_queues = crate::workloads::QUEUES
+        let workload_queues = crate::controllers::workloads::QUEUES
             .into_iter()
             .filter(|queue| self.controllers.workloads.queue(*queue).is_some());
         let queues = [

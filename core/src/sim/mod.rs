@@ -1,5 +1,6 @@
 //! The simulation driver: the [`World`], its schedules and its [`History`].
 
+mod agents;
 mod apply;
 #[doc(hidden)]
 pub mod client;
@@ -13,14 +14,15 @@ mod eviction;
 mod gap_notes;
 mod history;
 mod injected_failures;
+mod manager;
 mod metrics;
 mod monitors;
 mod nodes;
+mod pod_start;
 mod quota;
 mod reconcile;
 mod revisions;
 mod schedule;
-mod scheduling;
 mod system_namespaces;
 mod throttle;
 #[doc(hidden)]

@@ -1,7 +1,7 @@
 //! Starts and stops the garbage collector's monitors, which are its informers, and injects their failures.
 
 use super::{Effect, Effects, InformerId, Rule, Watcher, World};
-use crate::gc::Resource;
+use crate::controllers::garbage_collector::Resource;
 use crate::object::{KindId, Name, Time};
 use crate::versions::Switch;
 use alloc::collections::BTreeSet;

@@ -1,10 +1,10 @@
 //! Connects the node controllers and kubelets to the world.
 
 use super::{Action, Config, Effects, InformerId, Rejected, World};
-use crate::agents::Awaited;
+use crate::controllers::node_lifecycle::{NodeEnvironment, NodeWrites, Nodes};
 use crate::model::{NodeAction, NodeFault};
-use crate::nodes::{NodeEnvironment, NodeWrites, Nodes};
 use crate::object::{Name, ObjectKey};
+use crate::sim::agents::Awaited;
 use alloc::vec::Vec;
 
 #[doc(hidden)]

@@ -1,11 +1,11 @@
 //! Limits the number of pods by ResourceQuota objects (upstream: `CheckRequest` in the ResourceQuota admission plugin).
 
 use super::{Effects, World};
-use crate::controllers::pods;
+use crate::controllers::reconcile::pods;
+use crate::controllers::workloads::controller_of;
 use crate::hash::Quantity;
 use crate::model::{Change, Request, Response, Verb, WatchEvent};
 use crate::object::{Name, Object, ObjectKey, Reason};
-use crate::workloads::controller_of;
 use alloc::format;
 use serde_json::Value;
 

@@ -3,11 +3,11 @@
 
 use super::{Actor, ControllerId, Effect, Effects, Gaps, World};
 use crate::Set;
-use crate::agents::Awaited;
 use crate::controllers::Plan;
 use crate::controllers::{ReconcileContext, kinds};
 use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
 use crate::object::{DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason};
+use crate::sim::agents::Awaited;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -24,7 +24,7 @@ impl World {
         !self.controllers.reconcilers.is_filtered(object.key())
     }
 
-    /// The current values of a stored object's [`fields_read`](crate::controllers::fields_read), such as a volume's
+    /// The current values of a stored object's [`fields_read`](crate::kept_fields::fields_read), such as a volume's
     /// `status.phase`; `null` if it has none.
     pub fn fields(&self, object: &Object) -> Value {
         self.parse_fields(self.fields_json(object))

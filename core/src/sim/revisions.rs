@@ -3,11 +3,11 @@
 use super::World;
 use super::workloads::workload_informer;
 use crate::controllers::kinds::{DAEMON_SET, REVISION};
+use crate::controllers::workloads::deployment::pod_template_hash;
 use crate::hash::revision_hash;
 use crate::informer::Delivery;
 use crate::model::{Change, WatchEvent};
 use crate::object::{Facts, Name, Object, RevisionFacts};
-use crate::workloads::deployment::pod_template_hash;
 use alloc::format;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

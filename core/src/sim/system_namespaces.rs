@@ -4,8 +4,8 @@
 
 use super::{Effects, World};
 use crate::apiserver::{intern, namespace};
+use crate::controllers::interface::Controller;
 use crate::controllers::kinds::{NAMESPACE, SERVICE_ACCOUNT};
-use crate::interface::Controller;
 use crate::model::{Change, Request, Verb, WatchEvent};
 use crate::object::{Facts, Name, Object, ObjectMeta, Time};
 use alloc::format;

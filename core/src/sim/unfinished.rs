@@ -3,17 +3,21 @@
 use super::World;
 use crate::Map;
 use crate::controllers::kinds::{DAEMON_SET, POD, STATEFUL_SET};
-use crate::controllers::scheduling::{self, Shortage};
-use crate::controllers::startup::{StartupBlocker, startup_blocker};
-use crate::controllers::{ReconcileContext, containers, daemon_set, pods, stateful_set, volumes};
+use crate::controllers::reconcile::pods;
+use crate::controllers::storage::volumes;
+use crate::controllers::workloads::controller_of;
+use crate::controllers::workloads::deployment::{has_finished_rollout, replica_set_with_stale_annotation};
+use crate::controllers::{ReconcileContext, daemon_set, stateful_set};
 use crate::hash::CONTROLLER_REVISION_HASH_LABEL;
+use crate::kubelet::containers;
+use crate::kubelet::startup::{StartupBlocker, startup_blocker};
 use crate::model::ControllerId;
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase};
-use crate::workloads::controller_of;
-use crate::workloads::deployment::{has_finished_rollout, replica_set_with_stale_annotation};
+use crate::scheduler;
+use crate::scheduler::Shortage;
 use alloc::vec::Vec;
 
-pub use crate::controllers::scheduling::{FilterFailure, MissingRequirement};
+pub use crate::scheduler::{FilterFailure, MissingRequirement};
 
 /// A workload whose pods do not all run its current template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -265,7 +269,7 @@ fn pending_reason(cx: &mut ReconcileContext<'_>, pod: &Object) -> PendingReason 
     match startup_blocker(cx, pod) {
         None if has_node && containers::is_managed(cx, pod) => PendingReason::Other,
         None if has_node => PendingReason::NodeUnresponsive,
-        None => match scheduling::shortage(cx, pod) {
+        None => match scheduler::shortage(cx, pod) {
             Some(Shortage::Resources) => PendingReason::NoRoom,
             Some(Shortage::AntiAffinity) => PendingReason::AntiAffinity,
             None => PendingReason::Unschedulable,

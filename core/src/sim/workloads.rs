@@ -1,8 +1,8 @@
 //! Starts the workload controllers and applies their faults.
 
 use super::{Fault, InformerId, Watcher, World};
-use crate::agents::PLACEHOLDER_NODE;
 use crate::object::KindId;
+use crate::scheduler::PLACEHOLDER_NODE;
 use crate::versions::Switch;
 use alloc::sync::Arc;
 

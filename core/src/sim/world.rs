@@ -1,17 +1,17 @@
 use super::event_log::EventLog;
 use super::{Config, Digester, DiscoveryState, Effects, Item, QueueName, Throttle, Watcher, WorkerId};
 use crate::Set;
-use crate::agents::Agents;
 use crate::apiserver::ApiServer;
-use crate::controllers::Manager;
-use crate::gc::{GarbageCollector, Node};
+use crate::controllers::garbage_collector::{GarbageCollector, Node};
+use crate::controllers::interface::{Context, Controller};
+use crate::controllers::namespace::NamespaceController;
+use crate::controllers::workloads::Workloads;
 use crate::informer::{Delivery, DeliveryMode, Informers};
-use crate::interface::{Context, Controller};
-use crate::job::{WorkBudget, run_to_completion};
 use crate::model::{Change, Cluster, Identity, WatchEvent};
-use crate::namespace::NamespaceController;
 use crate::object::{KindId, Name, Object, Time};
-use crate::workloads::Workloads;
+use crate::sim::agents::Agents;
+use crate::sim::manager::Manager;
+use crate::slices::{WorkBudget, run_to_completion};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -180,7 +180,7 @@ impl World {
     }
 
     /// Like [`World::load`], but pauses each time `work_budget` is used up, so that it can run in a
-    /// [`Job`](crate::job::Job).
+    /// [`Job`](crate::slices::Job).
     pub async fn load_in_slices(
         &mut self,
         objects: impl IntoIterator<Item = Arc<Object>>,

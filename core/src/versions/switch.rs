@@ -139,26 +139,26 @@ use Priority::{Outcome, Requests};
 switches! {
     /// The garbage collector's DELETE has a resourceVersion precondition, and a conflict triggers another GET.
     GcDeleteUsesResourceVersion = Row::new("gc_delete_uses_resource_version", Since(34), Outcome, GarbageCollector, &["GC-42", "GC-43", "GC-44", "GC-81"])
-        .source_file("core/src/gc/attempt_to_delete.rs");
+        .source_file("core/src/controllers/garbage_collector/attempt_to_delete.rs");
     /// A 404 from the GET after a DELETE conflict counts as not found. When off, the deletion counts as successful.
     GcConflictGoneIsNotFound = Row::new("gc_conflict_gone_is_not_found", Since(36), Requests, GarbageCollector, &["GC-44"])
-        .source_file("core/src/gc/attempt_to_delete.rs");
+        .source_file("core/src/controllers/garbage_collector/attempt_to_delete.rs");
     /// A 404 from a DELETE queues a synthetic delete event that removes the object from the collector's graph. When
     /// off, the 404 is an error.
     GcDeleteNotFoundIsVirtualDelete = Row::new("gc_delete_not_found_is_virtual_delete", Since(36), Requests, GarbageCollector, &["GC-30", "GC-45"])
-        .source_file("core/src/gc/attempt_to_delete.rs");
+        .source_file("core/src/controllers/garbage_collector/attempt_to_delete.rs");
     /// The workers start after 30 s even if some of the collector's informers have not synced. When off, they wait
     /// indefinitely.
     GcStartGateTimeout = Row::new("gc_start_gate_timeout", Since(32), Outcome, GarbageCollector, &["GC-73"])
-        .source_file("core/src/gc/resource_sync.rs");
+        .source_file("core/src/controllers/garbage_collector/resource_sync.rs");
     /// The workers pause while the collector's informers resync after a change in API resources.
     GcWorkersPauseDuringResync = Row::new("gc_workers_pause_during_resync", Until(31), Requests, GarbageCollector, &["GC-71"])
-        .source_file("core/src/gc/resource_sync.rs");
+        .source_file("core/src/controllers/garbage_collector/resource_sync.rs");
 
     /// A terminating namespace's pods are deleted before its other content.
     NamespacePodsFirst = Row::new("namespace_pods_first", Since(33), Outcome, Namespaces, &["NS-12", "NS-13", "NS-15"])
         .gate(Gate::OrderedNamespaceDeletion)
-        .source_file("core/src/namespace/controller.rs");
+        .source_file("core/src/controllers/namespace/controller.rs");
 
     /// Shortening a grace period never moves `deletionTimestamp` into the past.
     ApiGraceNeverIntoPast = Row::new("api_grace_never_into_past", Since(33), Outcome, ApiServer, &["API-12"])
@@ -227,32 +227,32 @@ switches! {
     /// Tolerations can compare numbers with `Lt` and `Gt`.
     TolerationComparisonOperators = Row::new("toleration_comparison_operators", EnabledVersions::None, Outcome, TaintEviction, &["TE-10"])
         .gate(Gate::TaintTolerationComparisonOperators)
-        .source_file("core/src/nodes/tolerations.rs");
+        .source_file("core/src/controllers/node_lifecycle/tolerations.rs");
     /// The DisruptionTarget condition records the pod's generation.
     ConditionObservedGeneration = Row::new("condition_observed_generation", Since(34), Requests, TaintEviction, &["TE-7"])
         .gate(Gate::PodObservedGenerationTracking)
         .source_file("core/src/model/nodes/flags.rs");
     /// After a status change, the kubelet shifts its next periodic report by up to half a period.
     KubeletStatusOffset = Row::new("kubelet_status_offset", Since(34), Outcome, Nodes, &["KL-3"])
-        .source_file("core/src/nodes/kubelets.rs");
+        .source_file("core/src/controllers/node_lifecycle/kubelets.rs");
 
     /// A ReplicaSet finds its pods by the kind, name and UID in their controller reference.
     RsPodsByOwnerIndex = Row::new("rs_pods_by_owner_index", Since(34), Requests, Workloads, &["RS-11", "CR-2"])
-        .source_file("core/src/workloads/setup.rs");
+        .source_file("core/src/controllers/workloads/setup.rs");
     /// A ReplicaSet is requeued exactly when its next pod becomes available.
     RsExactAvailabilityRequeue = Row::new("rs_exact_availability_requeue", Since(34), Outcome, Workloads, &["RS-6", "RS-11"])
-        .source_file("core/src/workloads/setup.rs");
+        .source_file("core/src/controllers/workloads/setup.rs");
     /// A pod is available once it has been ready for exactly `minReadySeconds`. When off, it must be ready for longer.
     PodAvailableAtBoundary = Row::new("pod_available_at_boundary", Since(34), Requests, Workloads, &["RS-23"])
-        .source_file("core/src/workloads/setup.rs");
+        .source_file("core/src/controllers/workloads/setup.rs");
     /// A ReplicaSet reports `status.terminatingReplicas`.
     RsTerminatingReplicas = Row::new("rs_terminating_replicas", Since(35), Requests, Workloads, &["RS-11", "RS-23", "RS-25"])
         .gate(Gate::DeploymentReplicaSetTerminatingReplicas)
-        .source_file("core/src/workloads/setup.rs");
+        .source_file("core/src/controllers/workloads/setup.rs");
     /// The ReplicaSet controller waits until its caches reflect its own writes.
     RsConsistencyStore = Row::new("rs_consistency_store", Since(36), Outcome, Workloads, &["RS-2", "RS-11", "RS-30", "RS-31", "RS-32"])
         .gate(Gate::StaleControllerConsistencyReplicaSet)
-        .source_file("core/src/workloads/setup.rs");
+        .source_file("core/src/controllers/workloads/setup.rs");
     /// The DaemonSet controller waits until its caches reflect its own writes.
     DsConsistencyStore = Row::new("ds_consistency_store", Since(36), Outcome, Workloads, &["RS-30", "RS-31", "RS-32"])
         .gate(Gate::StaleControllerConsistencyDaemonSet);
@@ -264,28 +264,28 @@ switches! {
         .gate(Gate::StaleControllerConsistencyJob);
     /// Sidecar restarts break ties when ranking pods for deletion.
     RankingSidecarRestarts = Row::new("ranking_sidecar_restarts", Since(32), Outcome, Workloads, &["RS-20"])
-        .source_file("core/src/workloads/setup.rs");
+        .source_file("core/src/controllers/workloads/setup.rs");
     /// A long Deployment name is truncated so that the ReplicaSet name is valid.
     DeploymentNameCut = Row::new("deployment_name_cut", Since(34), Outcome, Workloads, &["HS-8", "HS-10"])
-        .source_file("core/src/workloads/setup.rs");
+        .source_file("core/src/controllers/workloads/setup.rs");
     /// A Deployment with the Recreate strategy is requeued whenever one of its pods is deleted.
     DeploymentRecreateAlwaysEnqueues = Row::new("deployment_recreate_always_enqueues", Since(37), Requests, Workloads, &[])
-        .source_file("core/src/workloads/setup.rs");
+        .source_file("core/src/controllers/workloads/setup.rs");
     /// Scaling events use the wording "from M to N".
     DeploymentScalingTextsFromTo = Row::new("deployment_scaling_texts_from_to", Since(32), Requests, Workloads, &[]);
     /// If several revisions match its template, a DaemonSet relabels its pods only once.
     DaemonsetRelabelOnce = Row::new("daemonset_relabel_once", Since(31), Requests, Workloads, &["HS-14"])
-        .source_file("core/src/workloads/history/daemon_set.rs");
+        .source_file("core/src/controllers/daemon_set/revisions.rs");
     /// ControllerRevision data omits the empty `creationTimestamp`.
     RevisionOmitsCreationTimestamp = Row::new("revision_omits_creation_timestamp", Since(34), Outcome, Workloads, &["HS-14", "HS-20", "HS-21"]);
     /// ControllerRevisions with equal data are equal, regardless of their hash labels.
     RevisionEqualityIgnoresLabels = Row::new("revision_equality_ignores_labels", Since(34), Requests, Workloads, &["HS-23"])
-        .source_file("core/src/workloads/history/revision.rs");
+        .source_file("core/src/controllers/workloads/history/revision.rs");
     /// A StatefulSet compares revisions semantically instead of byte by byte.
     StatefulsetSemanticRevisionComparison = Row::new("statefulset_semantic_revision_comparison", Since(34), Outcome, Workloads, &["HS-24"])
         .gate(Gate::StatefulSetSemanticRevisionComparison)
         .patch("1.34.2")
-        .source_file("core/src/workloads/setup.rs");
+        .source_file("core/src/controllers/workloads/setup.rs");
     /// A negative `revisionHistoryLimit` keeps all revisions. When off, the controller crashes.
     StatefulsetNegativeHistoryLimitOk = Row::new("statefulset_negative_history_limit_ok", Since(30), Requests, Workloads, &["HS-26"])
         .patch("1.30.9");
@@ -299,7 +299,7 @@ switches! {
     StatefulsetWaitsForAvailable = Row::new("statefulset_waits_for_available", Since(34), Outcome, Workloads, &[]);
     /// ControllerRevisions are looked up by their controller's kind, name and UID.
     HistoryByOwnerIndex = Row::new("history_by_owner_index", Since(36), Requests, Workloads, &["HS-26"])
-        .source_file("core/src/workloads/history/revision.rs");
+        .source_file("core/src/controllers/workloads/history/revision.rs");
 
     /// An informer delivers events in arrival order.
     InformerStrictOrder = Row::new("informer_strict_order", Since(33), Outcome, Informers, &["GC-3"])

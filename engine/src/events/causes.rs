@@ -3,10 +3,10 @@
 use super::deletion::{short_name, synced_object};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::Map;
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
+use kubeloupe_core::controllers::workloads::{WorkloadEffectKind, controller_of};
 use kubeloupe_core::object::{Name, Names, Object, ObjectKey};
 use kubeloupe_core::sim::Effect;
-use kubeloupe_core::workloads::{WorkloadEffectKind, controller_of};
 use kubeloupe_formats::text::Lang;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

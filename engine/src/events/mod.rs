@@ -21,7 +21,7 @@ pub(crate) use timeline::{EventOutline, Importance};
 pub(crate) use view_event_names::{SHARED_NODE_NAMES, names_in};
 
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, Object, Time};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::title::ActionTitle;

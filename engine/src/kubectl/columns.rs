@@ -72,7 +72,7 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
             age,
         ],
         REVISION => {
-            let owner = kubeloupe_core::workloads::controller_of(object);
+            let owner = kubeloupe_core::controllers::workloads::controller_of(object);
             let owner = owner.map(|owner| {
                 format!(
                     "{}.apps/{}",

@@ -6,8 +6,8 @@ use super::manifest::array_items;
 use super::select::select;
 use super::{Result, clock, usage_error, wait};
 use kubeloupe_core::controllers::internal::kinds::{CLAIM, POD};
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Facts, Name, Object};
-use kubeloupe_core::workloads::controller_of;
 use serde_json::{Value, json};
 
 const FORCE_WARNING: &str = "Warning: Immediate deletion does not wait for confirmation that the running resource has \

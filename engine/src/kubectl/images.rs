@@ -5,7 +5,7 @@ use super::manifest::array_items;
 use super::reply::Offer;
 use super::template::CONTAINER_LISTS;
 use super::{Context, LogEntry, Outcome, Reply, Venue};
-use kubeloupe_core::controllers::internal::program::MISSING_IMAGE_ANNOTATION;
+use kubeloupe_core::kubelet::program::MISSING_IMAGE_ANNOTATION;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 

@@ -4,8 +4,8 @@ use super::client::Client;
 use super::columns::{Cell, age_since, human_duration, scalar_text};
 use super::manifest::array_items;
 use kubeloupe_core::controllers::internal::kinds::POD;
+use kubeloupe_core::controllers::workloads::is_active;
 use kubeloupe_core::object::{Duration, Facts, Object, Time};
-use kubeloupe_core::workloads::is_active;
 use kubeloupe_formats::dump::Epoch;
 use serde_json::{Value, json};
 

@@ -11,9 +11,9 @@ use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::internal::kinds::{
     DAEMON_SET, DEPLOYMENT, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
+use kubeloupe_core::controllers::workloads::is_active;
 use kubeloupe_core::hash::internal::HASH_LABEL;
 use kubeloupe_core::object::{Facts, Name, Object};
-use kubeloupe_core::workloads::is_active;
 use serde_json::{Value, json};
 
 #[derive(Clone, Copy, Default)]

@@ -4,7 +4,7 @@ use super::client::Client;
 use super::manifest::{array_items, is_whole};
 use super::{Error, Result, Venue, select};
 use kubeloupe_core::controllers::internal::kinds::{NAMESPACE, NODE};
-use kubeloupe_core::controllers::internal::program::{EXIT_CODE_ANNOTATION, Program, RUN_TIME_ANNOTATION};
+use kubeloupe_core::kubelet::program::{EXIT_CODE_ANNOTATION, Program, RUN_TIME_ANNOTATION};
 use kubeloupe_core::object::Object;
 use kubeloupe_formats::manifest::current;
 use kubeloupe_formats::manifest::review::{

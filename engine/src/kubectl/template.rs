@@ -4,8 +4,8 @@ use super::client::Client;
 use super::{Context, Error, Result};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::internal::kinds::{DEPLOYMENT, GroupKind, REPLICA_SET};
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{DeploymentFacts, Facts, Object, ObjectKey};
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::manifest::current;
 use serde_json::Value;
 

@@ -5,7 +5,7 @@ use super::error::{check_length, sentence_separator, suggestion};
 use super::format::StepSpec;
 use super::scenario_draft::ScenarioDraft;
 use kubeloupe_core::controllers::internal::kinds::NODE;
-use kubeloupe_core::nodes::ZoneKey;
+use kubeloupe_core::controllers::node_lifecycle::ZoneKey;
 use kubeloupe_core::object::Time;
 use serde_json::json;
 use std::collections::BTreeSet;

@@ -9,10 +9,10 @@ use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::eviction::{Answer, Budget, DrainEnd, Hold};
+use kubeloupe_core::controllers::workloads::ready_since;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
 use kubeloupe_core::sim::Action;
 use kubeloupe_core::sim::{Command, Effect};
-use kubeloupe_core::workloads::ready_since;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::text::internal::describe_holds;
 

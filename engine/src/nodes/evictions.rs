@@ -3,9 +3,8 @@
 use super::history::Moment;
 use super::pods::PodTracker;
 use super::{NodeHistory, Roster};
-use kubeloupe_core::controllers::eviction::{
-    BUDGET, BudgetStatus, Drain, DrainEnd, DrainedPod, MemoryUse, PodState,
-};
+use kubeloupe_core::controllers::eviction::{BUDGET, BudgetStatus, Drain, DrainEnd, DrainedPod, PodState};
+use kubeloupe_core::kubelet::MemoryUse;
 use kubeloupe_core::object::{Name, ObjectKey, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;

@@ -6,7 +6,7 @@ use crate::events::{Importance, Timeline};
 use crate::recorder::RecordedStep;
 use crate::text::format_duration;
 use kubeloupe_core::Map;
-use kubeloupe_core::nodes::{Kubelet, NodeFault, Nodes, ZoneKey};
+use kubeloupe_core::controllers::node_lifecycle::{Kubelet, NodeFault, Nodes, ZoneKey};
 use kubeloupe_core::object::{Duration, Name, Time};
 
 /// In a cluster with more nodes than this, playback does not stop at the first heartbeat.

@@ -3,7 +3,7 @@
 use super::evictions::EvictionSample;
 use super::pod_changes::{PodChange, PodChanges};
 use super::{NodeStateFlags, Roster, taint_rate};
-use kubeloupe_core::nodes::{Limiter, NodeFlags, ZoneState};
+use kubeloupe_core::controllers::node_lifecycle::{Limiter, NodeFlags, ZoneState};
 use kubeloupe_core::object::{ConditionStatus, Duration, Name, Time};
 use kubeloupe_formats::survival::Survival;
 use kubeloupe_formats::title::ActionTitle;

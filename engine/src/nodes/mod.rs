@@ -34,7 +34,7 @@ pub(crate) use steps::NodeStep;
 pub use workloads::WorkloadResult;
 
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::nodes::{Limiter, ZoneState};
+use kubeloupe_core::controllers::node_lifecycle::{Limiter, ZoneState};
 use kubeloupe_core::object::{Duration, Facts, Name, Time};
 use kubeloupe_core::sim::{Actor, Effect, World};
 use kubeloupe_formats::text::Lang;

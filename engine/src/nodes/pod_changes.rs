@@ -13,10 +13,10 @@ use crate::text::format_time;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::eviction::EvictionOutcome;
+use kubeloupe_core::controllers::workloads::ready_since;
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, Object, ObjectKey, PodFacts, Time};
 use kubeloupe_core::sim::Actor;
 use kubeloupe_core::sim::{Action, Command, Effect};
-use kubeloupe_core::workloads::ready_since;
 use kubeloupe_formats::text::Lang;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

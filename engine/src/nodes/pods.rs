@@ -4,10 +4,10 @@ use super::NodeHistory;
 use super::evictions::SMALL_CLUSTER;
 use super::history::{Moment, PodHistory, PodSample, TimeSeries};
 use kubeloupe_core::Map;
-use kubeloupe_core::nodes::PodId;
+use kubeloupe_core::controllers::node_lifecycle::PodId;
+use kubeloupe_core::controllers::workloads::ready_since;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::ready_since;
 use kubeloupe_formats::survival::Survival;
 
 #[derive(Clone)]

@@ -10,7 +10,7 @@ use crate::events::causes::PodCounts;
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Set;
 use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::nodes::{NodeAction, NodeEffect, NodeLifecycle, Nodes, ZoneKey};
+use kubeloupe_core::controllers::node_lifecycle::{NodeAction, NodeEffect, NodeLifecycle, Nodes, ZoneKey};
 use kubeloupe_core::object::{Facts, Name, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Config, Effect, Fault, InformerId, Watcher, World};
 use kubeloupe_core::versions::Switch;

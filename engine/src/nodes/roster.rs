@@ -2,7 +2,7 @@
 
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Verb;
-use kubeloupe_core::nodes::{NodeKinds, ZoneKey};
+use kubeloupe_core::controllers::node_lifecycle::{NodeKinds, ZoneKey};
 use kubeloupe_core::object::{Facts, Name, Names};
 use kubeloupe_core::sim::Action;
 use kubeloupe_formats::scenario::Scenario;

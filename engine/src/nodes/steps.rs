@@ -9,7 +9,7 @@ use super::workloads::describe_losses;
 use super::{KEY_STEP_WINDOW, NodeHistory, describe_rate};
 use crate::events::join_sentences;
 use crate::text::format_countdown;
-use kubeloupe_core::nodes::ZoneState;
+use kubeloupe_core::controllers::node_lifecycle::ZoneState;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::survival::Survival;
 use kubeloupe_formats::text::Lang;

@@ -5,7 +5,7 @@ use super::pod_changes::PodChange;
 use super::{Mark, NodeHistory, NodeStateFlags, ZoneSample, taint_rate};
 use crate::events::KeyEvent;
 use crate::events::describe_refusal;
-use kubeloupe_core::nodes::ZoneState;
+use kubeloupe_core::controllers::node_lifecycle::ZoneState;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::title::ActionTitle;

@@ -2,7 +2,7 @@
 
 use super::action_id::action_id;
 use super::{Actor, Context, Effect, Informer, NodeFault, NodeStep, QueueName, Reason, ToView};
-use kubeloupe_core::nodes::NodeAction;
+use kubeloupe_core::controllers::node_lifecycle::NodeAction;
 use kubeloupe_core::object::DiscoveryFailure;
 use kubeloupe_core::sim;
 use kubeloupe_formats::result::choice_subject;

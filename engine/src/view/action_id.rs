@@ -2,7 +2,7 @@
 
 use super::{Context, NodeStep, QueueName, ToView, Watcher};
 use kubeloupe_core::apiserver::Reason;
-use kubeloupe_core::nodes::{NodeAction, NodeChoice};
+use kubeloupe_core::controllers::node_lifecycle::{NodeAction, NodeChoice};
 use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_core::sim::{Action, Agent, InformerId, InjectedError, WorkerId};
 use kubeloupe_formats::result::choice_subject;

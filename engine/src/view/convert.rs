@@ -1,11 +1,11 @@
 //! The conversion trait, and its implementations for scalars, containers and objects.
 
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::gc::Identity;
-use kubeloupe_core::nodes::{Rate, ZoneKey};
+use kubeloupe_core::controllers::garbage_collector::Identity;
+use kubeloupe_core::controllers::node_lifecycle::{Rate, ZoneKey};
+use kubeloupe_core::controllers::workloads::PodKey;
 use kubeloupe_core::object::{self, Duration, KindId, Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::{Call, EventRecord, Rule, World};
-use kubeloupe_core::workloads::PodKey;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::{result, wire};

@@ -1,7 +1,8 @@
 //! The views that are serialized as strings.
 
 use super::{Context, ToView};
-use kubeloupe_core::{apiserver, gc, nodes, object, sim, workloads};
+use kubeloupe_core::controllers::{garbage_collector, node_lifecycle, workloads};
+use kubeloupe_core::{apiserver, object, sim};
 
 derive_view! {
     /// The component that acted. `finalizer` is a controller that removes a custom finalizer.
@@ -28,7 +29,7 @@ string_views! {
     /// The type of a watch event.
     Change(apiserver::Change, "camelCase") { Added, Modified, Deleted }
     /// The type of an event in the graph builder's queue.
-    GraphChangeKind(gc::GraphChangeKind, "camelCase") { Add, Update, Delete, VirtualDelete }
+    GraphChangeKind(garbage_collector::GraphChangeKind, "camelCase") { Add, Update, Delete, VirtualDelete }
     /// The reason why an item was added to a queue or dropped from it. `badCoordinates` means that an owner reference
     /// does not match the object with its UID. `ownerWaits` and `startsWaiting` mean that the item's owner, or the item
     /// itself, is waiting for its dependents to be deleted. `remaining` means that a namespace still has content or
@@ -46,7 +47,7 @@ string_views! {
     }
     /// The result of the garbage collector's discovery sync (GC-71). `waiting` means that some monitors have not synced,
     /// `accepted` that the new set of resources is in use, and `resting` that no sync was due.
-    DiscoveryRound(gc::ResyncOutcome, "camelCase") {
+    DiscoveryRound(garbage_collector::ResyncOutcome, "camelCase") {
         NothingFound, Unchanged, MonitorsFailed, Waiting, TimedOut, Accepted, Resting,
     }
     /// The source of a timer. `agent` is a timer-driven actor such as a kubelet, `client` is the garbage collector's
@@ -61,12 +62,12 @@ string_views! {
         NodesIdle, NoBodyReader, TimePassed,
     }
     /// The health of a zone (ZN-3). It can be an empty string if the controller counted no node in the zone (ZN-12).
-    ZoneState(nodes::ZoneState, "PascalCase") { Initial, Normal, PartialDisruption, FullDisruption, Empty = "" }
+    ZoneState(node_lifecycle::ZoneState, "PascalCase") { Initial, Normal, PartialDisruption, FullDisruption, Empty = "" }
     /// Why a health check skipped a node (NL-7). `stale` means that the Lease cache is stale, and `lookup` that the
     /// Lease could not be read from the API server.
-    SkipReason(nodes::SkipReason, "camelCase") { Stale, Lookup, RetriesExhausted, Other }
+    SkipReason(node_lifecycle::SkipReason, "camelCase") { Stale, Lookup, RetriesExhausted, Other }
     /// An API verb that a fault can make fail.
-    RefusedVerb(nodes::RefusedVerb, "camelCase") { Get, Patch, Update, Delete }
+    RefusedVerb(node_lifecycle::RefusedVerb, "camelCase") { Get, Patch, Update, Delete }
     /// The `status` of a condition.
     ConditionStatus(object::ConditionStatus, "PascalCase") { True, False, Unknown }
     /// The result of checking a controller's expectations (EX-7).

@@ -1,7 +1,8 @@
 //! Views of nodes, zones and their controllers.
 
 use super::{ConditionStatus, Context, Reason, RefusedVerb, SkipReason, ToView, ZoneState};
-use kubeloupe_core::nodes::{self, NodeAction, NodeChoice, Nodes};
+use kubeloupe_core::controllers::node_lifecycle;
+use kubeloupe_core::controllers::node_lifecycle::{NodeAction, NodeChoice, Nodes};
 use kubeloupe_core::object::{self, Facts, Name, Object, Time};
 
 impl Context<'_> {
@@ -31,7 +32,7 @@ impl Context<'_> {
 
 struct_view! {
     /// The node lifecycle controller's state for one zone.
-    ZoneView(zone: nodes::Zone, cx) {
+    ZoneView(zone: node_lifecycle::Zone, cx) {
         /// `region::zone`. Empty for nodes without topology labels.
         zone: String = zone.key,
         /// The last computed state, or `null` if the zone is not tracked.
@@ -45,7 +46,7 @@ struct_view! {
 
 struct_view! {
     /// The token bucket that limits a zone's eviction rate (RQ-5).
-    ZoneLimiter(limiter: nodes::Limiter, cx) {
+    ZoneLimiter(limiter: node_lifecycle::Limiter, cx) {
         /// Tokens per second, as returned by `QPS()`.
         qps: f64 = f64::from(limiter.qps()),
         /// The fill level from 0 to 1, or `null` if there is no bucket.
@@ -57,7 +58,7 @@ struct_view! {
 
 struct_view! {
     /// A node in a zone's taint queue (RQ-1).
-    ZoneQueueEntry(entry: nodes::QueueEntry, cx) {
+    ZoneQueueEntry(entry: node_lifecycle::QueueEntry, cx) {
         node: String = entry.value,
         added_at: String = entry.added_at,
         /// The earliest time at which the node is processed.
@@ -67,7 +68,7 @@ struct_view! {
 
 struct_view! {
     /// The metrics of a zone (ME-1 to ME-4).
-    ZoneMetrics(metrics: nodes::ZoneMetrics, cx) {
+    ZoneMetrics(metrics: node_lifecycle::ZoneMetrics, cx) {
         /// The number of nodes that count towards zone health.
         size: u32 = metrics.size,
         /// The number of counted nodes that are not ready.
@@ -103,7 +104,7 @@ struct_view! {
 
 struct_view! {
     /// The state of a kubelet.
-    Kubelet(kubelet: nodes::Kubelet, cx) {
+    Kubelet(kubelet: node_lifecycle::Kubelet, cx) {
         /// Whether the node is down. If so, it sends no heartbeats and stops no Pods.
         down: bool = kubelet.down,
         /// Whether it renews its Lease.
@@ -121,7 +122,7 @@ struct_view! {
 
 struct_view! {
     /// The node lifecycle controller's record of a node's heartbeats (ST-1).
-    NodeHealth(health: nodes::Health, cx) {
+    NodeHealth(health: node_lifecycle::Health, cx) {
         /// When the last heartbeat was observed, by the controller's clock.
         probe: String = health.probe,
         /// The last observed Ready status.
@@ -131,7 +132,7 @@ struct_view! {
 
 struct_view! {
     /// The scheduled eviction of a Pod from a tainted node.
-    Eviction((at, pod): (Time, nodes::PodId), cx) {
+    Eviction((at, pod): (Time, node_lifecycle::PodId), cx) {
         r#ref: String = cx.reference("Pod", pod.namespace, pod.name),
         at: String = at,
     }
@@ -178,7 +179,7 @@ impl ToView<NodeStep> for NodeAction {
 
 enum_view! {
     /// A node fault, or the recovery from one.
-    NodeFault(nodes::NodeFault, cx) {
+    NodeFault(node_lifecycle::NodeFault, cx) {
         /// A node goes down or recovers.
         Node { node, down } => "node" { node: String, down: bool }
         /// All nodes in a zone go down or recover.
@@ -200,7 +201,7 @@ enum_view! {
 
 struct_view! {
     /// The API calls that a fault makes fail.
-    RefusedCalls(calls: nodes::RefusedCalls, cx) {
+    RefusedCalls(calls: node_lifecycle::RefusedCalls, cx) {
         verb: RefusedVerb = calls.verb,
         kind: String = calls.kind,
         /// The object's name. Empty matches any object.
@@ -213,7 +214,7 @@ struct_view! {
 
 enum_view! {
     /// An effect of a node controller or kubelet.
-    NodeEffect(nodes::NodeEffect, cx) {
+    NodeEffect(node_lifecycle::NodeEffect, cx) {
         /// A health check of all nodes finished (NL-4).
         Passed { nodes, skipped } => "passed" { nodes: u32, skipped: u32 }
         /// A node sent no heartbeat within the grace period (NL-12).

@@ -6,12 +6,13 @@ use super::{
 };
 use kubeloupe_core::apiserver::WatchEvent;
 use kubeloupe_core::controllers::ControllerId;
+use kubeloupe_core::controllers::garbage_collector::{Identity, Node, NodeId};
 use kubeloupe_core::controllers::internal::kinds::{CLAIM, VOLUME};
-use kubeloupe_core::gc::{Identity, Node, NodeId};
+use kubeloupe_core::controllers::workloads;
+use kubeloupe_core::informer;
 use kubeloupe_core::object::{Facts, Name, Time};
 use kubeloupe_core::queue::{QueueKey, WorkQueue};
 use kubeloupe_core::sim::{self, Item};
-use kubeloupe_core::{informer, workloads};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::internal::workload_key;
 use serde_json::Value;

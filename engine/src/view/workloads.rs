@@ -1,8 +1,9 @@
 //! Views of the workload controllers.
 
 use super::{Context, EventResult, ExpectationsVerdict, ToView};
+use kubeloupe_core::controllers::workloads;
+use kubeloupe_core::controllers::workloads::WorkloadEffect;
 use kubeloupe_core::sim::QueueName;
-use kubeloupe_core::workloads::{self, WorkloadEffect};
 use kubeloupe_formats::result;
 use kubeloupe_formats::text::internal::{sync_error_message, workload_key};
 

@@ -5,10 +5,12 @@ use super::recording::{Recording, RequestKind, SyncRecord, is_pod_of_other_workl
 use crate::events::{Importance, Timeline, subject_of};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::{Change, Verb};
+use kubeloupe_core::controllers::workloads::{
+    ExpectationsCheck, WorkloadEffect, WorkloadEffectKind, controller_of,
+};
 use kubeloupe_core::object::internal::SyncError;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault, Item, QueueName};
-use kubeloupe_core::workloads::{ExpectationsCheck, WorkloadEffect, WorkloadEffectKind, controller_of};
 use kubeloupe_formats::title::ActionTitle;
 
 /// Adds the events of a step. The step must already be recorded in `syncs`.

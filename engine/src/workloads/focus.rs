@@ -4,9 +4,9 @@ use super::recording::{Recording, queue_key, replicas, stored_replica_sets};
 use super::run_view::{is_related, shown_replica_sets};
 use crate::events::stored_owner;
 use crate::recorder::RecordedStep;
+use kubeloupe_core::controllers::workloads::{WorkloadEffectKind, controller_of};
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::{Actor, Effect, World};
-use kubeloupe_core::workloads::{WorkloadEffectKind, controller_of};
 use std::sync::Arc;
 
 /// The focus from a position on.

@@ -21,7 +21,7 @@ pub use scene::Scene;
 pub(crate) use scene::ScenePod;
 pub(crate) use scene::{Decision, PodCopy, PodEvent, Requests, SYNC_HIGHLIGHT_TIME};
 
-use kubeloupe_core::workloads::ExpectationsCheck;
+use kubeloupe_core::controllers::workloads::ExpectationsCheck;
 use kubeloupe_formats::text::Lang;
 
 /// The labels of [`Sample::add`] and [`Sample::del`].

@@ -8,8 +8,8 @@ use super::{comparison_steps, have_different_totals, omitted_safeguards};
 use crate::events::{describe_refusal, join_sentences};
 use crate::session::Session;
 use crate::text::format_countdown;
+use kubeloupe_core::controllers::workloads::ExpectationsCheck;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 

@@ -7,11 +7,11 @@ use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::controllers::internal::kinds::{POD, REPLICA_SET};
-use kubeloupe_core::object::{Duration, Facts, Name, Names, Object, Time};
-use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, Watcher, WorkerId, World};
-use kubeloupe_core::workloads::{
+use kubeloupe_core::controllers::workloads::{
     ControlleeExpectations, ExpectationsCheck, WorkloadEffect, WorkloadEffectKind, controller_of, is_active,
 };
+use kubeloupe_core::object::{Duration, Facts, Name, Names, Object, Time};
+use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, Watcher, WorkerId, World};
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 use std::sync::Arc;

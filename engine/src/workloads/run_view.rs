@@ -7,11 +7,13 @@ use crate::run::Run;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Change, WatchEvent};
 use kubeloupe_core::controllers::internal::kinds::{POD, REPLICA_SET};
+use kubeloupe_core::controllers::workloads::{
+    ControlleeExpectations, ExpectationsCheck, controller_of, ready_since,
+};
 use kubeloupe_core::informer::Informer;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
 use kubeloupe_core::sim::EventLoss;
 use kubeloupe_core::sim::{Effect, InformerId, QueueName, Watcher, World};
-use kubeloupe_core::workloads::{ControlleeExpectations, ExpectationsCheck, controller_of, ready_since};
 use kubeloupe_formats::scenario::internal::active_pods;
 use kubeloupe_formats::text::Lang;
 use tiny_sort::stable::sort_by_key;

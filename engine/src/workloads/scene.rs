@@ -8,12 +8,12 @@ use crate::picture::symbols::PodSymbol;
 use crate::run::Run;
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::internal::kinds::POD;
+use kubeloupe_core::controllers::workloads::{ControlleeExpectations, ExpectationsCheck, controller_of};
 use kubeloupe_core::informer::Informer;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::EventLoss;
 use kubeloupe_core::sim::{InformerId, Watcher, World};
 use kubeloupe_core::versions::Switch;
-use kubeloupe_core::workloads::{ControlleeExpectations, ExpectationsCheck, controller_of};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

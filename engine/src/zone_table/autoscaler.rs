@@ -1,7 +1,7 @@
 //! Finds the autoscalers, which decide how few Pods a workload can have.
 
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::manifest;
 use kubeloupe_formats::reference::ObjectRef;

@@ -24,9 +24,9 @@ pub use text::{Group, Tone};
 
 use crate::document::UserAction;
 use kubeloupe_core::controllers::internal::kinds::POD;
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_formats::LoadError;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::survival::{MAX_PODS, describe_too_large};

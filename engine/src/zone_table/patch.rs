@@ -2,13 +2,13 @@
 
 use super::row::{Outcome, Row, judge_all};
 use super::{ZoneTable, diff, runs};
-use kubeloupe_core::controllers::internal::ZoneSpread;
 use kubeloupe_core::controllers::internal::kinds::DEPLOYMENT;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::hash::internal::HASH_LABEL;
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Facts, Object, ObjectKey, StrategyKind};
+use kubeloupe_core::scheduler::ZoneSpread;
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::controller_of;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::forecast::internal::shell_quote;

@@ -3,13 +3,13 @@
 use super::autoscaler::Autoscaler;
 use super::patch::{self, NoPatch};
 use super::{TableError, runs};
-use kubeloupe_core::controllers::internal::ZoneSpread;
 use kubeloupe_core::controllers::internal::kinds::{NODE, POD};
-use kubeloupe_core::job::WorkBudget;
-use kubeloupe_core::nodes::ZoneKey;
+use kubeloupe_core::controllers::node_lifecycle::ZoneKey;
+use kubeloupe_core::controllers::workloads::is_active;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, ObjectKey};
+use kubeloupe_core::scheduler::ZoneSpread;
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::is_active;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::imported::ImportNote;
 use kubeloupe_formats::reference::ObjectRef;

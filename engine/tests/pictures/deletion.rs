@@ -1,9 +1,9 @@
 //! The Deletion lens.
 
 use super::{Faults, Sitting, subject};
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Actor, World};
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::Run;
 use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_engine::events::KeySteps;

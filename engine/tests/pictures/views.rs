@@ -1,9 +1,9 @@
 //! The Nodes and Expectations lenses, and the figures of all four views.
 
 use super::{Faults, Sitting, deletion, subject};
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, PodPhase, Time};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_engine::figure::{ExpectationsPicture, FigureError, Story, Width, ZonePicture};
 use kubeloupe_engine::lens::Lens;

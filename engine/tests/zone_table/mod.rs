@@ -4,7 +4,7 @@ mod dumps;
 mod patches;
 mod rows;
 
-use kubeloupe_core::job::{WorkBudget, run_to_completion};
+use kubeloupe_core::slices::{WorkBudget, run_to_completion};
 use kubeloupe_engine::zone_table::{InputFile, InputOptions, TableError, ZoneTable, read_input};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang::En;

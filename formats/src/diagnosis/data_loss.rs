@@ -6,8 +6,8 @@ use crate::finalizer::{KnownFinalizer, known_finalizer};
 use crate::reference::object_display_name;
 use crate::snapshot::view::{FIELD_PARSING_COST, SnapshotView, array_items, str_or_empty};
 use kubeloupe_core::controllers::internal::kinds::{CLAIM, NAMESPACE, POD, VOLUME};
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Name, Object, ObjectKey};
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_core::{Map, Set};
 
 #[derive(Clone, Debug, Default)]

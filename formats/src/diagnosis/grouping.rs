@@ -15,11 +15,11 @@ use crate::snapshot::obstacles::{ObstacleKind, STUCK_THRESHOLD, deletion_age, tr
 use crate::text::{Lang, describe_hold};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Finding, Link, Missing, Outcome, Problem};
 use kubeloupe_core::analyse::internal::{Assumption, Reason};
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::controllers::internal::kinds::NAMESPACE;
-use kubeloupe_core::gc::Identity;
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::Rule;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 use tiny_sort::stable::sort_by_key;

@@ -15,8 +15,8 @@ use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Edit, Finding, trial};
 use kubeloupe_core::analyse::internal::ForecastRun;
-use kubeloupe_core::job::{Job, RestartableJob, SLICE_STEPS, WorkBudget};
 use kubeloupe_core::object::{Duration, Name, Time};
+use kubeloupe_core::slices::{Job, RestartableJob, SLICE_STEPS, WorkBudget};
 use tiny_sort::stable::sort_by_key;
 
 /// What is known about the input of a diagnosis.

@@ -7,8 +7,8 @@ use kubeloupe_core::analyse::internal::ForecastRun;
 use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::controllers::internal::is_healthy;
 use kubeloupe_core::controllers::internal::kinds::{DAEMON_SET, DEPLOYMENT, REPLICA_SET, STATEFUL_SET};
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 

@@ -7,9 +7,9 @@ use crate::reference::{key_display_name, object_display_name};
 use crate::text::Lang;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Problem};
 use kubeloupe_core::analyse::internal::ForecastRun;
-use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sim::unfinished::{self, RolloutBlocker};
+use kubeloupe_core::slices::{WorkBudget, run_to_completion};
 use serde::Serialize;
 
 /// Diagnoses a quiescent world. Returns the sentences about terminating objects, and those about pods on failed nodes

@@ -1,4 +1,4 @@
-use kubeloupe_core::gc::DotNode;
+use kubeloupe_core::controllers::garbage_collector::DotNode;
 use kubeloupe_core::object::Names;
 use std::collections::BTreeMap;
 use tiny_sort::stable::{sort, sort_by};

@@ -5,9 +5,8 @@
 use super::custom_references::references_in;
 use super::json_buffer::JsonBuffer;
 use crate::input::{MapReader, ReadError, Seed, SeqReader, Token};
-use kubeloupe_core::controllers::internal::{
-    CUSTOM_RESOURCE_FIELDS, HELM_POLICY_ANNOTATION, annotations_read, fields_read,
-};
+use kubeloupe_core::controllers::internal::HELM_POLICY_ANNOTATION;
+use kubeloupe_core::kept_fields::{CUSTOM_RESOURCE_FIELDS, annotations_read, fields_read};
 use std::sync::LazyLock;
 
 /// The keys of large collections. Only a few fields in them are read, in a pod or a pod template.

@@ -7,8 +7,8 @@ use crate::imported::ImportNote;
 use crate::input::source::FileSkipReason;
 use crate::input::{Context, Feed, Source};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::builtin_kinds;
+use kubeloupe_core::slices::{WorkBudget, run_to_completion};
 use std::borrow::Cow;
 use std::sync::Arc;
 
@@ -204,7 +204,7 @@ impl<'a> DumpReader<'a> {
     }
 
     /// Like [`Self::finish`], but pauses regularly so that the caller stays responsive; see
-    /// [`Job`](kubeloupe_core::job::Job). It pauses only after all input is read.
+    /// [`Job`](kubeloupe_core::slices::Job). It pauses only after all input is read.
     pub async fn finish_in_slices(
         mut self,
         work_budget: &mut WorkBudget,

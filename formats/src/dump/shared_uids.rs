@@ -5,8 +5,8 @@
 //! the dump was anonymized.
 
 use super::Note;
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Kind, KindSource, Kinds, Name, Names, Object, ObjectKey};
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_core::{Map, Set};
 
 const REDACTED_PREFIX: &str = "redacted:";

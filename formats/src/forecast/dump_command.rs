@@ -1,6 +1,6 @@
 //! The recommended command for a dump.
 
-use kubeloupe_core::controllers::internal::fields_read;
+use kubeloupe_core::kept_fields::fields_read;
 use kubeloupe_core::object::{Names, builtin_kinds};
 use kubeloupe_core::versions::internal::COMPARED_MINORS;
 

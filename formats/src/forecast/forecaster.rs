@@ -11,9 +11,9 @@ use kubeloupe_core::Set;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::internal::{Baseline, Forecast, ForecastLimits, ForecastQuery, ForecastRun};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::job::{Job, SLICE_STEPS, WorkBudget, run_to_completion};
 use kubeloupe_core::object::{DefaultPolicy, KindId, Name, Object, ObjectKey, builtin_kinds};
 use kubeloupe_core::sim::{Config, World};
+use kubeloupe_core::slices::{Job, SLICE_STEPS, WorkBudget, run_to_completion};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 

@@ -1,4 +1,4 @@
-//! Reports the [limits](kubeloupe_core::controllers::internal::LIMITS) that affect a deletion. A limit is a Kubernetes feature
+//! Reports the [limits](kubeloupe_core::analyse::internal::LIMITS) that affect a deletion. A limit is a Kubernetes feature
 //! that is not simulated but can change the outcome, such as a ResourceQuota.
 
 use super::acceptance::{acceptance, is_accepted};
@@ -8,8 +8,9 @@ use crate::reference::key_display_name;
 use crate::text::Lang;
 use crate::version_choice::older_minor_note;
 use kubeloupe_core::analyse::drains::DrainResult;
+use kubeloupe_core::analyse::internal::AdmissionRisk;
 use kubeloupe_core::analyse::internal::{Impact, ObjectOutcome};
-use kubeloupe_core::controllers::internal::{AdmissionRisk, is_operator_finalizer};
+use kubeloupe_core::controllers::internal::is_operator_finalizer;
 use kubeloupe_core::object::{Object, ObjectKey};
 use kubeloupe_core::{Map, Set};
 use serde::Serialize;
@@ -232,7 +233,7 @@ fn admission_warnings(impact: &Impact, lang: Lang) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kubeloupe_core::controllers::internal::LIMITS;
+    use kubeloupe_core::analyse::internal::LIMITS;
 
     #[test]
     fn every_limit_has_its_own_messages() {
@@ -249,7 +250,7 @@ mod tests {
 
     #[test]
     fn documented_add_ons_are_up_to_date() {
-        let rows = kubeloupe_core::controllers::internal::ADD_ON_KINDS.iter();
+        let rows = kubeloupe_core::analyse::internal::ADD_ON_KINDS.iter();
         let rows = rows.map(|entry| format!("| {} | {} |\n", entry.kinds.replace(' ', ", "), entry.source));
         let table = rows.collect::<String>();
         assert!(

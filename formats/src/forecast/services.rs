@@ -5,7 +5,7 @@ use super::tree::format_rounded_time;
 use crate::reference::key_display_name;
 use crate::text::Lang;
 use kubeloupe_core::analyse::internal::Impact;
-use kubeloupe_core::controllers::internal::{ServiceImpact, ServiceState};
+use kubeloupe_core::analyse::internal::{ServiceImpact, ServiceState};
 use kubeloupe_core::object::{Duration, Time};
 use serde::Serialize;
 

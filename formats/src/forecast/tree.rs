@@ -7,8 +7,8 @@ use crate::text::{Lang, explanation, object_outcome_text};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::internal::{Impact, ObjectOutcome, Reason, Verdict};
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{CrdFacts, Facts, Name, Time};
-use kubeloupe_core::workloads::controller_of;
 use tiny_sort::stable::sort_by_key;
 
 /// Similar siblings that are not replicas share one row when there are more of them than this.

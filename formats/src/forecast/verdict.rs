@@ -1,6 +1,6 @@
 //! The verdict that opens a forecast.
 //!
-//! "No harm found" is not the default. It requires that no [limit](kubeloupe_core::controllers::internal::LIMITS) applies, and the
+//! "No harm found" is not the default. It requires that no [limit](kubeloupe_core::analyse::internal::LIMITS) applies, and the
 //! limits include every object whose kind or finalizer is not known to be modelled or harmless. "Harmful" requires
 //! evidence, and harm that is only guessed is a limit too.
 

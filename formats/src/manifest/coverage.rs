@@ -4,8 +4,8 @@
 
 use super::diff::items;
 use super::schema::{Struct, structs};
-use kubeloupe_core::controllers::internal::built_in_effect;
-use kubeloupe_core::controllers::internal::program::Behaviour;
+use kubeloupe_core::analyse::internal::built_in_effect;
+use kubeloupe_core::kubelet::program::Behaviour;
 use serde_json::Value;
 
 /// The built-in kinds outside the schema that are simulated, or that affect neither objects nor Pods.

@@ -5,6 +5,7 @@ use super::stored::stored_json;
 use crate::epoch::Epoch;
 use crate::wire::{conditions, core_json, selector};
 use kubeloupe_core::controllers::internal::kinds::REPLICA_SET;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::hash::internal::HASH_LABEL;
 use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_core::object::{
@@ -12,7 +13,6 @@ use kubeloupe_core::object::{
     TolerationOperator,
 };
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::controller_of;
 use serde_json::{Value, json};
 
 pub(super) const CONTAINER_LISTS: [&str; 2] = ["spec.initContainers", "spec.containers"];

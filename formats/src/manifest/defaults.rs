@@ -5,11 +5,11 @@ use super::diff::items;
 use super::stored::stored_json;
 use crate::wire::to_hashable_value;
 use kubeloupe_core::controllers::internal::kinds::STATEFUL_SET;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::hash::Template;
 use kubeloupe_core::hash::internal::{Form, IntegerFormat, go_json, prepare};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::controller_of;
 use serde_json::{Value, json};
 
 const TYPE_DEPENDENT_FIELDS: [&str; 2] = ["allocateLoadBalancerNodePorts", "externalTrafficPolicy"];

@@ -2,7 +2,7 @@
 
 use super::{initial, omit_empty};
 use crate::epoch::Epoch;
-use kubeloupe_core::nodes::ZoneKey;
+use kubeloupe_core::controllers::node_lifecycle::ZoneKey;
 use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sim::World;

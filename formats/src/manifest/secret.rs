@@ -1,7 +1,7 @@
 //! Drops the values of Secrets. A wrong indentation can put a value anywhere, so only known harmless fields keep theirs.
 
 use super::kinds::may_be_secret;
-use kubeloupe_core::controllers::internal::annotations_read;
+use kubeloupe_core::kept_fields::annotations_read;
 use serde_json::{Value, json};
 
 const DATA_FIELDS: [&str; 2] = ["data", "stringData"];

@@ -12,8 +12,8 @@ use crate::scenario::{NextStep, ScenarioProgress, Start, next_step, read_expande
 use crate::versions::parse_minor;
 use crate::wire::hash_template;
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::workloads::deployment::pod_template_hash;
 use kubeloupe_core::versions::DEFAULT_MINOR;
-use kubeloupe_core::workloads::deployment::pod_template_hash;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -4,7 +4,7 @@ use crate::dump::is_custom_group;
 use crate::manifest::kinds::group_of;
 use crate::manifest::schema;
 use crate::wire::is_workload_annotation;
-use kubeloupe_core::controllers::internal::{CUSTOM_RESOURCE_FIELDS, annotations_read, fields_read};
+use kubeloupe_core::kept_fields::{CUSTOM_RESOURCE_FIELDS, annotations_read, fields_read};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;

@@ -5,7 +5,7 @@ use super::public::Rule;
 use crate::dump::references_in;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use kubeloupe_core::controllers::internal::program::{is_control_word, stand_in};
+use kubeloupe_core::kubelet::program::{is_control_word, stand_in};
 use serde_json::{Map, Value};
 
 /// What precedes a value.

@@ -3,7 +3,7 @@
 use crate::reference::ObjectRef;
 use crate::text::{describe_command, describe_request, zone_name};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::nodes::{NodeAction, NodeChoice, NodeFault, ZoneOrder};
+use kubeloupe_core::controllers::node_lifecycle::{NodeAction, NodeChoice, NodeFault, ZoneOrder};
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::EventLoss;
 use kubeloupe_core::sim::{Action, Agent, Fault, InformerId, QueueName, Watcher, WorkerId};

@@ -2,7 +2,7 @@ use crate::json::to_json;
 use crate::reference::identity_display_name;
 use crate::wire;
 use kubeloupe_core::apiserver::{Cluster, DeleteOptions, Verb};
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_core::sim::{Actor, Call};
 use serde::Serialize;

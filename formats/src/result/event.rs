@@ -2,9 +2,9 @@ use crate::json::to_json;
 use crate::reference::identity_display_name;
 use crate::text::{event_message, workload_event, workload_key};
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::workloads::{WorkloadEffect, WorkloadEffectKind, WorkloadEvent};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{EventReason, EventRecord};
-use kubeloupe_core::workloads::{WorkloadEffect, WorkloadEffectKind, WorkloadEvent};
 use serde::Serialize;
 
 /// An Event that a controller recorded.

@@ -1,6 +1,6 @@
 use super::nodes::zone_text;
 use crate::json::to_json;
-use kubeloupe_core::nodes::Nodes;
+use kubeloupe_core::controllers::node_lifecycle::Nodes;
 use kubeloupe_core::object::Names;
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sim::internal::{Metrics, QueueMetrics};

@@ -1,6 +1,6 @@
 use crate::condition::message;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Facts, Name, NamespacePhase, Object, Time};
 use kubeloupe_core::sim::internal::NamespaceDecision;
 use kubeloupe_core::sim::{Decision, Effect, Item, QueueName, World};

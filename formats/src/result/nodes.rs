@@ -3,7 +3,7 @@
 use crate::json::parse_decimal;
 use crate::text::taint_text;
 use kubeloupe_core::apiserver::{Change, Cluster};
-use kubeloupe_core::nodes::{NodeEffect, Rate, ZoneKey, ZoneState};
+use kubeloupe_core::controllers::node_lifecycle::{NodeEffect, Rate, ZoneKey, ZoneState};
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, Names, NodeFacts, Object, Time};
 use kubeloupe_core::sim::Effect;
 use serde::Serialize;

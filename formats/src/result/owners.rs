@@ -3,7 +3,7 @@
 use super::call::actor_id;
 use crate::reference::{identity_display_name, object_display_name};
 use kubeloupe_core::apiserver::{Change, Cluster};
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Effect;
 use serde::Serialize;

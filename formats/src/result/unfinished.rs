@@ -77,9 +77,10 @@ pub(crate) struct MissingPods {
 fn missing_pods(world: &World) -> Vec<MissingPods> {
     let mut counts = Map::<_, usize>::default();
     for object in world.api().objects().filter(|object| !object.meta.is_deleting()) {
-        if let (Facts::Pod(pod), Some(owner)) =
-            (&object.facts, kubeloupe_core::workloads::controller_of(object))
-        {
+        if let (Facts::Pod(pod), Some(owner)) = (
+            &object.facts,
+            kubeloupe_core::controllers::workloads::controller_of(object),
+        ) {
             *counts.entry(owner.uid).or_default() += usize::from(!pod.phase.is_finished());
         }
     }

@@ -8,7 +8,7 @@ use crate::input::{ReadError, Seed, SeqReader, Token};
 use crate::limits::Limit;
 use crate::reference::ObjectRef;
 use kubeloupe_core::analyse::internal::{ObjectOutcome, WaitsFor};
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, Names, Time};
 use serde::Deserialize;
 use std::fmt;

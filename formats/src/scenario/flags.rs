@@ -5,7 +5,7 @@ use super::fields::{GoDuration, OptionalBool, Scalar, invalid_value, read_bounde
 use crate::error::{Expected, Vocabulary};
 use crate::input::{ReadError, Seed, Token};
 use crate::json::parse_decimal;
-use kubeloupe_core::nodes::Rate;
+use kubeloupe_core::controllers::node_lifecycle::Rate;
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::Config;
 use serde::Deserialize;

@@ -6,9 +6,9 @@
 
 use kubeloupe_core::apiserver::{Change, Request, Target, Verb};
 use kubeloupe_core::controllers::internal::kinds::{POD, REPLICA_SET};
+use kubeloupe_core::controllers::workloads::{controller_of, is_active};
 use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Action, InformerId, Watcher, World};
-use kubeloupe_core::workloads::{controller_of, is_active};
 use std::sync::Arc;
 use tiny_sort::stable::sort_by_key;
 

@@ -5,7 +5,7 @@ use super::fields::{GoDuration, Interned, Keyword, PlainString, read_integer, re
 use crate::error::{Problem, Vocabulary};
 use crate::input::ReadError;
 use kubeloupe_core::apiserver::Reason;
-use kubeloupe_core::nodes::RefusedVerb;
+use kubeloupe_core::controllers::node_lifecycle::RefusedVerb;
 use kubeloupe_core::object::{ConditionStatus, Duration, Name};
 use serde::Deserialize;
 

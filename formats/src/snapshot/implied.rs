@@ -3,11 +3,11 @@
 use crate::dump::{CustomKind, group_of, guess_plural};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::internal::kinds::API_SERVICE;
+use kubeloupe_core::controllers::workloads::controller_reference;
 use kubeloupe_core::hash::internal::safe_decode;
 use kubeloupe_core::object::{
     Facts, KindSource, List, Name, NamespaceFacts, Object, ObjectMeta, Scope, ServedVersion,
 };
-use kubeloupe_core::workloads::controller_reference;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 

@@ -19,11 +19,11 @@ use kubeloupe_core::analyse::internal::assumed_owners;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::apiserver::internal::FailingRequest;
 use kubeloupe_core::controllers::internal::kinds::NODE;
-use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::Knowledge;
 use kubeloupe_core::sim::internal::Gaps;
 use kubeloupe_core::sim::{Config, World};
+use kubeloupe_core::slices::{WorkBudget, run_to_completion};
 use std::sync::Arc;
 
 /// An empty world and the objects to load into it.
@@ -59,7 +59,7 @@ impl Snapshot {
         ))
     }
 
-    /// Like [`Snapshot::new`], but pauses regularly so that it can run as a [`Job`](kubeloupe_core::job::Job). `work_budget`
+    /// Like [`Snapshot::new`], but pauses regularly so that it can run as a [`Job`](kubeloupe_core::slices::Job). `work_budget`
     /// counts the work done and decides when to pause.
     pub async fn in_slices(
         mut cluster: Cluster,

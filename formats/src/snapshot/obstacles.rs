@@ -8,9 +8,9 @@ pub(crate) use super::webhooks::{BackendFailure, Webhook, find_unverified_webhoo
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::internal::FailingRequest;
 use kubeloupe_core::controllers::internal::kinds::{JOB, NAMESPACE, POD, VOLUME, VOLUME_ATTACHMENT};
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::internal::{ConditionMessage, ResourceCount};
 use kubeloupe_core::object::{Duration, Facts, KindId, KindSource, Name, NamespaceCondition, Object, Time};
-use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
 
 /// How long a deletion can wait for a built-in controller or a storage driver before it counts as stuck.

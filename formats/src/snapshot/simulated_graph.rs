@@ -2,7 +2,7 @@ use crate::dot::{DotGraph, GraphDiff, diff};
 use crate::dump::{Dump, Note};
 use kubeloupe_core::analyse::internal::warm_up;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::gc::{DotForm, DotNode, dot_nodes, write_dot};
+use kubeloupe_core::controllers::garbage_collector::{DotForm, DotNode, dot_nodes, write_dot};
 use kubeloupe_core::sim::{Config, World};
 use std::sync::Arc;
 

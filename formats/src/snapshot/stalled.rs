@@ -3,8 +3,8 @@
 use super::view::{array_items, manifest_fields};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::internal::{have_same_template, is_healthy};
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Facts, Name, Object};
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 

@@ -9,7 +9,7 @@ use std::iter::Copied;
 use std::slice;
 use std::sync::{Arc, OnceLock};
 
-/// The work of one call of [`manifest_fields`], as counted by a [`WorkBudget`](kubeloupe_core::job::WorkBudget) to decide when to pause.
+/// The work of one call of [`manifest_fields`], as counted by a [`WorkBudget`](kubeloupe_core::slices::WorkBudget) to decide when to pause.
 pub(crate) const FIELD_PARSING_COST: usize = 64;
 
 /// The fields that were kept from an object's manifest; `null` if only its metadata is known.

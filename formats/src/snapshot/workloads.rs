@@ -11,14 +11,14 @@ use crate::wire::{
     read_replica_set, with_deployment_defaults,
 };
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::controllers::internal::fields_read;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::hash::internal::{Fnv1a, safe_decode};
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::kept_fields::fields_read;
 use kubeloupe_core::object::{
     Facts, KindId, List, Name, Names, NodeFacts, Object, PodDetail, PodTemplate, ReplicaSetFacts, Taint,
 };
 use kubeloupe_core::sim::internal::Gaps;
-use kubeloupe_core::workloads::controller_of;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_core::{Map, Set};
 use serde_json::Value;
 use std::sync::Arc;

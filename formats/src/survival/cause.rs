@@ -3,11 +3,13 @@
 use super::Wait;
 use super::census::{Members, SIMULATED_KINDS, node_of};
 use super::nodes::{NodeState, NodeStates, is_ready};
-use kubeloupe_core::nodes::{Limiter, ZoneState, names_if_comparison_operators_enabled, tolerated_for};
+use kubeloupe_core::controllers::node_lifecycle::{
+    Limiter, ZoneState, names_if_comparison_operators_enabled, tolerated_for,
+};
+use kubeloupe_core::controllers::workloads::is_active;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sim::unfinished::{FilterFailure, MissingRequirement, PendingReason};
-use kubeloupe_core::workloads::is_active;
 
 /// If the Pods of a workload have several causes, the one that comes last here stands for all.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]

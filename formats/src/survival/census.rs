@@ -4,9 +4,9 @@ use kubeloupe_core::Map;
 use kubeloupe_core::controllers::internal::kinds::{
     DAEMON_SET, DEPLOYMENT, JOB, NAMESPACE, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
+use kubeloupe_core::controllers::workloads::{controller_of, is_active};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase, StrategyKind};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::{controller_of, is_active};
 
 /// The kinds whose controllers are simulated.
 pub(super) const SIMULATED_KINDS: [(&str, &str); 6] = [

@@ -24,11 +24,11 @@ pub use wait::Wait;
 use crate::dump::Note;
 use crate::reference::ObjectRef;
 use census::{Members, WorkloadId};
-use kubeloupe_core::nodes::NodeEffect;
-use kubeloupe_core::nodes::ZoneState;
+use kubeloupe_core::controllers::node_lifecycle::NodeEffect;
+use kubeloupe_core::controllers::node_lifecycle::ZoneState;
+use kubeloupe_core::controllers::workloads::is_active;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Agent, Effect, World};
-use kubeloupe_core::workloads::is_active;
 use kubeloupe_core::{Map, Set};
 use nodes::NodeStates;
 

@@ -4,7 +4,7 @@ use super::census::node_of;
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::internal::is_healthy;
 use kubeloupe_core::controllers::internal::kinds::NODE;
-use kubeloupe_core::nodes::ZoneKey;
+use kubeloupe_core::controllers::node_lifecycle::ZoneKey;
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, NodeFacts, Object, Time};
 use kubeloupe_core::sim::World;
 use std::sync::Arc;

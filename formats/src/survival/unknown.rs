@@ -6,13 +6,14 @@ use crate::imported::{Defect, ImportNote};
 use crate::reference::ObjectRef;
 use crate::text::Lang;
 use kubeloupe_core::Set;
+use kubeloupe_core::analyse::internal::{ADD_ON_KINDS, built_in_effect};
+use kubeloupe_core::controllers::internal::ROUTE_KINDS;
 use kubeloupe_core::controllers::internal::kinds::{
     CLAIM, CRD, DAEMON_SET, DEPLOYMENT, POD, STATEFUL_SET, VOLUME,
 };
-use kubeloupe_core::controllers::internal::{ADD_ON_KINDS, ROUTE_KINDS, built_in_effect};
+use kubeloupe_core::controllers::workloads::{controller_of, is_active};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::{controller_of, is_active};
 
 /// Custom kinds that only configure other objects, beside the routes and the harmless kinds of add-ons. Each group has
 /// its kinds, separated by spaces. An empty list stands for all of them.

@@ -3,7 +3,7 @@
 use super::effect::Formatter;
 use super::part::{Part, identifier, owner_part, parts};
 use crate::wire;
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::sim::Decision;
 use kubeloupe_core::sim::internal::NamespaceDecision;
 

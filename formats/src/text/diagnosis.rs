@@ -6,7 +6,7 @@ use crate::condition;
 use kubeloupe_core::analyse::diagnosis::{Blocker, Edit, Finding, Link, Outcome, Problem, ReferenceFault};
 use kubeloupe_core::analyse::internal::Reason;
 use kubeloupe_core::apiserver::{Cause, CauseReason, Cluster};
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{GroupError, Name};
 
 /// The display name of an outcome.

@@ -8,7 +8,7 @@ use super::part::{Part, identifier, join, object_part, owner_part, parts, text, 
 use super::request::{request_parts, response_parts};
 use super::surprise::KeptDeadline;
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::gc::{GraphChangeKind, Identity, ResyncOutcome};
+use kubeloupe_core::controllers::garbage_collector::{GraphChangeKind, Identity, ResyncOutcome};
 use kubeloupe_core::object::{KindId, Kinds, Name, Names, Object};
 use kubeloupe_core::sim::internal::ReferenceClassReason;
 use kubeloupe_core::sim::{Actor, Effect, Item, QueueName, QueueReason, ReferenceClass, Watcher};

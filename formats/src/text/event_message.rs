@@ -2,11 +2,11 @@
 
 use crate::epoch::Epoch;
 use crate::wire::workload_message::{MessageContext, sync_error_message};
+use kubeloupe_core::controllers::workloads::WorkloadEvent;
+use kubeloupe_core::controllers::workloads::deployment::DeploymentEvent;
+use kubeloupe_core::controllers::workloads::replica_set::PodEvent;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::{EventReason, EventRecord};
-use kubeloupe_core::workloads::WorkloadEvent;
-use kubeloupe_core::workloads::deployment::DeploymentEvent;
-use kubeloupe_core::workloads::replica_set::PodEvent;
 
 /// The message of an Event, exactly as its controller writes it.
 pub(crate) fn event_message(names: &Names, record: &EventRecord) -> String {

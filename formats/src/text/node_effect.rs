@@ -2,7 +2,7 @@
 
 use super::Lang;
 use super::part::{Part, identifier, parts, text, time_part};
-use kubeloupe_core::nodes::{NodeEffect, Rate, SkipReason, ZoneKey, ZoneState};
+use kubeloupe_core::controllers::node_lifecycle::{NodeEffect, Rate, SkipReason, ZoneKey, ZoneState};
 use kubeloupe_core::object::{Name, Names};
 
 pub(super) fn node_effect_parts(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec<Part> {

@@ -1,7 +1,7 @@
 //! Sentences that are split into parts, so that a user interface can format identifiers and link objects.
 
 use crate::catalogue::Piece;
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Duration, Name, Names, OwnerReference};
 
 /// A part of a sentence. [`join`] concatenates the parts.

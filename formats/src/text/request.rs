@@ -4,7 +4,7 @@ use super::Lang;
 use super::part::{Part, identifier, join, object_part, parts, text};
 use crate::wire;
 use kubeloupe_core::apiserver::{Body, DeleteOptions, Request, Response, Target, Verb};
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Kinds, Name, Names};
 use kubeloupe_core::sim::Command;
 

@@ -2,7 +2,7 @@
 
 use super::Lang;
 use kubeloupe_core::controllers::internal::skips_reclaim_policy;
-use kubeloupe_core::nodes::NodeEffect;
+use kubeloupe_core::controllers::node_lifecycle::NodeEffect;
 use kubeloupe_core::object::{Name, Names, Object, Time};
 use kubeloupe_core::sim::{Effect, Rule, World};
 

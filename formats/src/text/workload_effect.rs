@@ -5,12 +5,12 @@ use super::event_message::workload_event;
 use super::part::{Part, identifier, join_parts, object_part, parts, text};
 use crate::epoch::Epoch;
 use crate::wire::workload_message::{MessageContext, sync_error_message};
-use kubeloupe_core::gc::Identity;
-use kubeloupe_core::object::{Name, Names};
-use kubeloupe_core::sim::QueueName;
-use kubeloupe_core::workloads::{
+use kubeloupe_core::controllers::garbage_collector::Identity;
+use kubeloupe_core::controllers::workloads::{
     ControlleeExpectations, ExpectationsCheck, PodKey, WorkloadEffect, WorkloadEffectKind,
 };
+use kubeloupe_core::object::{Name, Names};
+use kubeloupe_core::sim::QueueName;
 
 /// The maximum number of pods that a sentence names.
 const MAX_NAMED_PODS: usize = 5;

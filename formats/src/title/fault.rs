@@ -3,7 +3,7 @@
 use super::Operation;
 use crate::survival::format_wait;
 use crate::text::{Lang, zone_name};
-use kubeloupe_core::nodes::NodeFault;
+use kubeloupe_core::controllers::node_lifecycle::NodeFault;
 use kubeloupe_core::object::DiscoveryFailure;
 use kubeloupe_core::object::{Duration, Name, ObjectKey};
 use kubeloupe_core::sim::EventLoss;

@@ -10,7 +10,7 @@ use crate::dump::Epoch;
 use crate::manifest::current;
 use crate::text::{Lang, zone_name};
 use kubeloupe_core::apiserver::{Policy, Request, Verb};
-use kubeloupe_core::nodes::ZoneKey;
+use kubeloupe_core::controllers::node_lifecycle::ZoneKey;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::object::{Duration, Facts, Name, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Command, Effect, World};

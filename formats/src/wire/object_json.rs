@@ -14,7 +14,7 @@ const STALE_RENEW_TIME: Time = Time(-3_600_000_000_000);
 /// Reading the result gives the same object and the same cluster state. For this reason, the Leases of
 /// `unresponsive_nodes`, which send no heartbeats, are written as expired. An object from a scenario's `objects` has its
 /// whole manifest, except the values of a Secret. One from a dump has its metadata and the fields in
-/// [`fields_read`](kubeloupe_core::controllers::internal::fields_read).
+/// [`fields_read`](kubeloupe_core::kept_fields::fields_read).
 pub fn object_json(cluster: &Cluster, epoch: Epoch, unresponsive_nodes: &[Name], object: &Object) -> Value {
     let mut output = core_json(cluster, epoch, unresponsive_nodes, object);
     let manifest = cluster.contents.manifest(object.meta.uid);

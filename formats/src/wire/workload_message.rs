@@ -2,9 +2,9 @@
 
 use crate::epoch::Epoch;
 use kubeloupe_core::apiserver::{Cluster, Reason};
+use kubeloupe_core::controllers::workloads::{ApiError, CannotAdopt, SyncError};
 use kubeloupe_core::object::internal::{Message, Subject};
 use kubeloupe_core::object::{IntOrPercent, KindId, Kinds, Name, Names, Operator, Time};
-use kubeloupe_core::workloads::{ApiError, CannotAdopt, SyncError};
 
 /// The tables that resolve the names and kinds in a message.
 #[derive(Clone, Copy)]

@@ -1,4 +1,4 @@
-### What a forecast does not simulate. The variants are the ids in core/src/controllers/limits.
+### What a forecast does not simulate. The variants are the ids in core/src/analyse/limits.
 
 limit_headline = Not simulated
 limit_finalizers = A controller runs a cleanup for { $finalizers } that is not simulated.

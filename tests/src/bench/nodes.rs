@@ -2,7 +2,7 @@ use super::clusters::{builtin_kind, empty_cluster};
 use super::memory::resident_memory;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::nodes::{NodeFault, ZoneKey};
+use kubeloupe_core::controllers::node_lifecycle::{NodeFault, ZoneKey};
 use kubeloupe_core::object::{
     ConditionStatus, Duration, Facts, List, Name, NodeCondition, NodeFacts, Object, ObjectMeta, PodCondition,
     PodDetail, PodFacts, PodPhase, Time, Toleration, TolerationOperator,

@@ -5,7 +5,7 @@ use super::response::{compare_response_and_events, render_metadata, render_watch
 use super::{SymbolTable, minor_of};
 use crate::recording_cluster;
 use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, Request, Response, Verb, WatchEvent};
-use kubeloupe_core::namespace::{NamespaceContext, NamespaceController};
+use kubeloupe_core::controllers::namespace::{NamespaceContext, NamespaceController};
 use kubeloupe_core::object::{
     DiscoveryFailure, Duration, Facts, KindId, Name, NamespaceFacts, NamespacePhase, Object, ObjectKey, Time,
 };

@@ -12,7 +12,7 @@
 //! The assertion `accepted` lists the resources that the garbage collector last accepted from discovery.
 
 use super::{check_eq, for_each_step, parse_duration_ns, strings};
-use kubeloupe_core::gc::{
+use kubeloupe_core::controllers::garbage_collector::{
     DeletableResources, Discovery, DiscoveryError, Monitors, Resource, ResourceList, ResourceSync,
     deletable_resources,
 };

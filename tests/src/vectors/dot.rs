@@ -9,7 +9,9 @@
 //! `nodes` or `contains`.
 
 use super::{check_eq, for_each_step, strings};
-use kubeloupe_core::gc::{DotForm, DotNode, Identity, connected_nodes, write_dot};
+use kubeloupe_core::controllers::garbage_collector::{
+    DotForm, DotNode, Identity, connected_nodes, write_dot,
+};
 use kubeloupe_core::object::{Names, OwnerReference};
 use serde_json::Value;
 

@@ -6,7 +6,7 @@
 
 use super::strings;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{
     CrdFacts, DefaultPolicy, Facts, Kind, KindSource, List, Name, NamespaceFacts, NamespacePhase, Object,
     ObjectMeta, OwnerReference, PodFacts, PodPhase, Scope, ServedVersion, Time, builtin_kinds,

@@ -14,7 +14,7 @@ use kubeloupe_core::apiserver::{
     Cluster, Create, DeleteOptions, OwnerDirective, OwnerPatch, Patch, PatchForm, Policy, Request, Target,
     Verb,
 };
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, Names};
 use serde_json::Value;
 use std::sync::Arc;

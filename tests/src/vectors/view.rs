@@ -3,7 +3,7 @@
 use super::collector::Harness;
 use super::notation::ObjectTable;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::gc::{GraphChangeKind, Node, NodeId};
+use kubeloupe_core::controllers::garbage_collector::{GraphChangeKind, Node, NodeId};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{EventReason, EventRecord, QueueName};
 
@@ -111,7 +111,7 @@ pub(super) fn delayed_items(harness: &Harness) -> Vec<(String, Time)> {
 
 pub(super) fn graph_changes(harness: &Harness) -> Vec<String> {
     let cluster = harness.world.cluster();
-    let format_change = |change: &kubeloupe_core::gc::GraphChange| {
+    let format_change = |change: &kubeloupe_core::controllers::garbage_collector::GraphChange| {
         let kind = match change.kind() {
             GraphChangeKind::Add => "add",
             GraphChangeKind::Update => "update",

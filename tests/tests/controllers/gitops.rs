@@ -1,5 +1,5 @@
 //! What Argo CD, Flux and Helm delete. The expected values follow the upstream functions cited in
-//! `core/src/controllers/builtin/operators`.
+//! `core/src/controllers/operators`.
 
 use super::*;
 use kubeloupe_formats::text::Lang;

@@ -4,7 +4,7 @@
 use super::verdicts::POD_OF_ANOTHER_NAMESPACE;
 use super::*;
 use kubeloupe_core::Set;
-use kubeloupe_core::controllers::internal::LIMITS;
+use kubeloupe_core::analyse::internal::LIMITS;
 use kubeloupe_formats::text::Lang;
 
 const POD: &str = "pod/db-0";

@@ -5,8 +5,8 @@ use super::{analyse_deletion, forecast_with, full_cluster, load_dump, refs_with_
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::diagnosis::Outcome;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::job::SLICE_STEPS;
 use kubeloupe_core::sim::Config;
+use kubeloupe_core::slices::SLICE_STEPS;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
 use kubeloupe_formats::dump::{Options, read_dump};

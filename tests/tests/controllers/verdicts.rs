@@ -1,7 +1,7 @@
 //! The verdict of a forecast: "no harm found" needs positive knowledge, and ordinary deletions still get it.
 
 use super::*;
-use kubeloupe_core::controllers::internal::built_in_effect;
+use kubeloupe_core::analyse::internal::built_in_effect;
 use kubeloupe_core::object::{Names, builtin_kinds};
 use kubeloupe_core::versions::internal::COMPARED_MINORS;
 use kubeloupe_formats::text::Lang;

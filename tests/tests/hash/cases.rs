@@ -2,6 +2,10 @@
 //! an explicit null timestamp (56) and a changed hash function (58).
 
 use crate::support::data_path;
+use kubeloupe_core::controllers::workloads::history::{
+    Controller, HistoryCall, HistoryContext, HistoryError, HistoryResponse, LabelledPod, Parent, Revision,
+    SelectedRevisions, construct_history, list_revisions, select_revisions,
+};
 use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState, find_hash_sources};
 use kubeloupe_core::hash::internal::{
     CONTROLLER_REVISION_HASH_LABEL, DeploymentCollision, ExistingReplicaSet, Form, HASH_LABEL, IntegerFormat,
@@ -9,10 +13,6 @@ use kubeloupe_core::hash::internal::{
 };
 use kubeloupe_core::hash::{Template, replica_set_name};
 use kubeloupe_core::versions::Switches;
-use kubeloupe_core::workloads::history::{
-    Controller, HistoryCall, HistoryContext, HistoryError, HistoryResponse, LabelledPod, Parent, Revision,
-    SelectedRevisions, construct_history, list_revisions, select_revisions,
-};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::template::{TemplateObject, read_templates};

@@ -6,7 +6,7 @@
 //! for each node that it taints.
 
 use kubeloupe_core::apiserver::{Reason, Verb};
-use kubeloupe_core::nodes::{
+use kubeloupe_core::controllers::node_lifecycle::{
     NodeAction, NodeChoice, NodeFault, NodeLifecycle, PodId, RefusedCalls, RefusedVerb, ZoneKey, ZoneOrder,
     ZoneState,
 };
@@ -86,7 +86,7 @@ impl Driver {
         }
     }
 
-    fn kinds(&self) -> kubeloupe_core::nodes::NodeKinds {
+    fn kinds(&self) -> kubeloupe_core::controllers::node_lifecycle::NodeKinds {
         self.0.nodes().expect("nodes are simulated").kinds()
     }
 

@@ -1,6 +1,6 @@
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Request, Verb};
-use kubeloupe_core::gc::{GraphViolation, NodeId};
+use kubeloupe_core::controllers::garbage_collector::{GraphViolation, NodeId};
 use kubeloupe_core::object::{Name, Object, ObjectKey, OwnerReference};
 use kubeloupe_core::sim::{Action, Actor, Call, Effect, Item, Step, World};
 

@@ -14,7 +14,7 @@ use kubeloupe_core::Set;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Diagnosis, FixGoal, Outcome};
 use kubeloupe_core::analyse::internal::{ForecastLimits, ForecastQuery, ForecastRun};
-use kubeloupe_core::gc::{DotForm, DotNode, dot_nodes, write_dot};
+use kubeloupe_core::controllers::garbage_collector::{DotForm, DotNode, dot_nodes, write_dot};
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, BranchId, History, Schedule, World};
 use kubeloupe_formats::dot::{self, DotGraph};

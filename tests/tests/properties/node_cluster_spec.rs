@@ -2,7 +2,7 @@
 
 use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::nodes::{NodeFault, RefusedCalls, RefusedVerb};
+use kubeloupe_core::controllers::node_lifecycle::{NodeFault, RefusedCalls, RefusedVerb};
 use kubeloupe_core::object::{
     ConditionStatus, Duration, Facts, Name, NodeCondition, NodeFacts, Object, ObjectMeta, PodDetail,
     PodFacts, PodPhase, Time, Toleration, TolerationOperator,

@@ -2,7 +2,7 @@
 
 use super::{read, read_error, run, try_read};
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::controllers::internal::{annotations_read, fields_read};
+use kubeloupe_core::kept_fields::{annotations_read, fields_read};
 use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_core::object::{Facts, Names, builtin_kinds};
 use kubeloupe_core::sim::Effect;

@@ -2,10 +2,10 @@
 
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::gc::Identity;
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{Kinds, Name, Names, Object, ObjectKey, OwnerReference};
+use kubeloupe_core::slices::WorkBudget;
 use std::sync::Arc;
 
 /// An index into a [`Catalog`]: an object, or an owner that exists only in references.

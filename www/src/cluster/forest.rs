@@ -1,8 +1,8 @@
 //! The owner graph as trees.
 
 use super::catalog::{Catalog, ObjectId};
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Name;
+use kubeloupe_core::slices::WorkBudget;
 use tiny_sort::stable::{sort, sort_by, sort_by_key};
 
 /// An object's parent is its controller, or else its first owner, among the owners in its namespace. One object of

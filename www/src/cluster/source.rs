@@ -6,9 +6,9 @@ use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::apiserver::Cluster;
 
 use kubeloupe_core::controllers::internal::kinds::NODE;
-use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::Config;
+use kubeloupe_core::slices::{WorkBudget, run_to_completion};
 use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_formats::dump::{Epoch, Note};
 use kubeloupe_formats::scenario::Scenario;

@@ -1,7 +1,7 @@
 //! Places the boxes of a graph, from the innermost frames outwards.
 
 use super::Graph;
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_engine::picture::{
     Layered, Layout, Point, Rect, Size, Tidy, find_root, pack_grid, pack_rows, preferred_row_width, route,
 };

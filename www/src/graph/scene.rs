@@ -3,7 +3,7 @@ use super::label::{box_size, label};
 use super::layout::{HEADING_HEIGHT, layout};
 use super::spatial::SpatialIndex;
 use crate::cluster::Source;
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_engine::picture::{Label, Point, Rect};
 use kubeloupe_formats::text::Lang;
 use tiny_sort::stable::sort_by;

@@ -2,7 +2,7 @@ use super::*;
 use crate::cluster::{ObjectId, Source};
 use crate::lenses::deletion::model::{Opened, read_state};
 use crate::state::Inputs;
-use kubeloupe_core::job::{WorkBudget, run_to_completion};
+use kubeloupe_core::slices::{WorkBudget, run_to_completion};
 use kubeloupe_engine::picture::{self, Rect, Shape};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};

@@ -3,9 +3,9 @@
 use super::content::LensState;
 use crate::lenses::expectations::{ComparedScenario, Comparison, MenuAction, WatchedKind};
 use crate::state::{ExpectationsOptions, Setup};
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::HistoryError;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_engine::document::{Document, Editor, Operation, RunMoment};
 use kubeloupe_formats::text::Lang;
 use serde::Deserialize;

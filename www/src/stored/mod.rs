@@ -19,7 +19,7 @@ use crate::state::{Lens, LinkError, NodeOptions, SavedState, ScenarioPreview, Sh
 use crate::state::{Setup, Start};
 use crate::store::{ClusterState, OpenDocument};
 use content::Migration;
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_engine::document::{Document, Editor, UserAction};
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;

@@ -6,8 +6,8 @@ use crate::lenses::nodes::{
 };
 use crate::state::{MAX_SECONDS, NodeOptions, Preset, Setup, Start};
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_engine::document::{Document, Editor, Operation, RunMoment, UserAction};
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::scenario::Until;

@@ -2,7 +2,7 @@
 
 use super::node_action::node_action;
 use super::{call_path, call_verb, format_clock};
-use kubeloupe_core::nodes::NodeAction;
+use kubeloupe_core::controllers::node_lifecycle::NodeAction;
 use kubeloupe_core::object::{ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Agent, Fault, InformerId, Item, QueueName, Watcher, WorkerId, World};
 use kubeloupe_formats::result::choice_subject;

@@ -1,7 +1,7 @@
 //! Names of objects and requests, which are the same in every language.
 
 use kubeloupe_core::apiserver::{Cluster, Request, Verb};
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::Names;
 
 /// `ReplicaSet web-1`.

@@ -1,6 +1,6 @@
 //! Describes the steps of the node controllers.
 
-use kubeloupe_core::nodes::{NodeAction, NodeChoice};
+use kubeloupe_core::controllers::node_lifecycle::{NodeAction, NodeChoice};
 use kubeloupe_formats::text::Lang;
 
 /// Describes a step of the node controllers. `name` is its node, Pod or zone, if any.

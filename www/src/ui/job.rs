@@ -56,7 +56,7 @@ impl Job {
         (!self.cancelled.get()).then_some(())
     }
 
-    /// Runs a computation that pauses with a [`WorkBudget`](kubeloupe_core::job::WorkBudget).
+    /// Runs a computation that pauses with a [`WorkBudget`](kubeloupe_core::slices::WorkBudget).
     pub async fn run<T>(&mut self, work: impl Future<Output = T>) -> Option<T> {
         let mut work = pin!(work);
         loop {

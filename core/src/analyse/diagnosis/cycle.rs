@@ -1,7 +1,7 @@
 //! Finds cycles of owner references.
 
 use super::index::ObjectIndex;
-use crate::job::WorkBudget;
+use crate::slices::WorkBudget;
 use alloc::vec::Vec;
 
 /// Returns the ownership cycles. Each is a sorted list of the positions of its objects in `index.objects`.

@@ -1,7 +1,7 @@
 use super::Coverage;
-use crate::job::WorkBudget;
 use crate::model::{Cluster, Identity};
 use crate::object::{Facts, KindId, Name, Object, ObjectKey, OwnerReference};
+use crate::slices::WorkBudget;
 use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;

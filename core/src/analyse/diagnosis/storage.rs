@@ -2,8 +2,8 @@
 
 use crate::Map;
 use crate::controllers::kinds::{CLAIM, POD, RESOURCE_CLAIM, VOLUME};
-use crate::controllers::resource_claims::{DEVICE_FINALIZER, reserving_pods};
-use crate::controllers::volumes::{CLAIM_FINALIZER, VOLUME_FINALIZER, mounts, pod_uses_claim};
+use crate::controllers::storage::resource_claims::{DEVICE_FINALIZER, reserving_pods};
+use crate::controllers::storage::volumes::{CLAIM_FINALIZER, VOLUME_FINALIZER, mounts, pod_uses_claim};
 use crate::object::{Name, Object, ObjectKey};
 use crate::sim::World;
 use alloc::vec::Vec;

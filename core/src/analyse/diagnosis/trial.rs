@@ -3,9 +3,9 @@
 use super::{Edit, Fix, FixGoal, live_object};
 use crate::analyse::ForecastRun;
 use crate::analyse::object_id::ObjectId;
-use crate::job::WorkBudget;
 use crate::model::{Effect, Policy, Rule};
 use crate::object::{Object, ObjectKey};
+use crate::slices::WorkBudget;
 use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;

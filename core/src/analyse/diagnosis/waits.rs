@@ -8,8 +8,8 @@ use super::{Blocker, Coverage, Edit, storage};
 use crate::Map;
 use crate::analyse::ForecastRun;
 use crate::controllers::operators;
-use crate::job::WorkBudget;
 use crate::object::{Object, ObjectKey};
+use crate::slices::WorkBudget;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

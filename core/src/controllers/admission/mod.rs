@@ -3,7 +3,7 @@
 pub(crate) mod pod_security;
 pub(crate) mod refusal;
 
-use crate::controllers::placement;
+use crate::controllers::reconcile::placement;
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
 use crate::model::Cluster;
 use crate::object::{KindId, Name, Object};

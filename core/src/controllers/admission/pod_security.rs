@@ -6,7 +6,7 @@ use crate::object::Object;
 use alloc::vec::Vec;
 use serde_json::Value;
 
-/// Declares the paths to read. See [`fields_read`](crate::controllers::fields_read) for their syntax.
+/// Declares the paths to read. See [`fields_read`](crate::kept_fields::fields_read) for their syntax.
 macro_rules! checked_fields {
     (pod: $($pod:literal)*; container: $($container:literal)*; handlers: $($handler:literal)*; volumes: $($volume:literal)*;) => {
         pub(crate) const TEMPLATE_FIELDS: &[&str] = &[

@@ -7,9 +7,9 @@ use super::BUDGET;
 use crate::Map;
 use crate::controllers::reconcile::kinds::{DAEMON_SET, DEPLOYMENT, JOB, NODE, POD};
 use crate::controllers::reconcile::{ReconcileContext, json_array};
-use crate::controllers::{placement, pods};
+use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::workloads::controller_of;
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase};
-use crate::workloads::controller_of;
 use alloc::vec::Vec;
 use serde_json::Value;
 
@@ -161,7 +161,7 @@ pub(crate) fn evaluate(cx: &mut ReconcileContext<'_>, budget: &Object) -> Budget
         pod_count += 1;
         if is_ready(cx, pod) {
             healthy_pods.push(pod.key());
-        } else if crate::workloads::is_active(pod) {
+        } else if crate::controllers::workloads::is_active(pod) {
             unready_pods.push(pod.key());
         }
         if needs_scale && controller_of(pod).is_some() {
@@ -215,7 +215,7 @@ pub(crate) fn answer(cx: &mut ReconcileContext<'_>, pod: &Object) -> Answer {
     let outcome = match budgets_of(cx, pod)[..] {
         // An eviction is a POST, which the NamespaceLifecycle plugin refuses.
         _ if cx.is_terminating(pod.meta.namespace) => EvictionOutcome::NamespaceTerminating,
-        _ if !crate::workloads::is_active(pod) || pods::phase(pod) == PodPhase::Pending => {
+        _ if !crate::controllers::workloads::is_active(pod) || pods::phase(pod) == PodPhase::Pending => {
             EvictionOutcome::NotRunning
         }
         [] => EvictionOutcome::NoBudget,

@@ -6,14 +6,14 @@
 use super::MIRROR_ANNOTATION;
 use super::budget::{self, Answer, Budget, EvictionOutcome};
 use crate::apiserver::{Change, DeleteOptions, Patch, WatchEvent};
+use crate::controllers::interface::{Context, Controller};
 use crate::controllers::reconcile::kinds::DAEMON_SET;
 use crate::controllers::reconcile::{ReconcileContext, values_at_path};
-use crate::controllers::{placement, pods};
-use crate::interface::{Context, Controller};
+use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::workloads::controller_of;
 use crate::model::{Action, DueReason, Item, Rule};
 use crate::model::{ControllerId, DrainOptions};
 use crate::object::{Duration, Facts, Name, Object, ObjectKey, Time};
-use crate::workloads::controller_of;
 use alloc::vec::Vec;
 use serde_json::Value;
 

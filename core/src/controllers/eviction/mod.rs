@@ -1,13 +1,10 @@
-//! Evictions other than those for a taint: the Eviction API with its budgets, `kubectl drain`, and a kubelet under
-//! memory pressure.
+//! Evictions other than those for a taint: the Eviction API with its budgets, and `kubectl drain`.
 
 pub(crate) mod budget;
 pub(crate) mod drain;
-pub(crate) mod memory;
 
 pub use budget::{Answer, Budget, BudgetStatus, EvictionOutcome};
 pub use drain::{Drain, DrainEnd, DrainedPod, Hold, PodFilter, PodState, RETRY_INTERVAL};
-pub use memory::MemoryUse;
 
 use super::reconcile::GroupKind;
 
@@ -17,8 +14,8 @@ pub const MACHINE: GroupKind = ("cluster.x-k8s.io", "Machine");
 
 pub(crate) const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
-/// The paths of the fields, by kind. See [`fields_read`](super::fields_read) for the syntax.
-pub(super) const READS: &[(GroupKind, &[&str])] = &[
+/// The paths of the fields, by kind. See [`fields_read`](crate::kept_fields::fields_read) for the syntax.
+pub(crate) const READS: &[(GroupKind, &[&str])] = &[
     (
         BUDGET,
         &[

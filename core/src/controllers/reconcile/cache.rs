@@ -26,7 +26,7 @@ pub(super) struct Cache {
 #[derive(Clone, Debug)]
 pub(super) struct Entry {
     pub(super) object: Arc<Object>,
-    /// The interned JSON of the fields that [`fields_read`](crate::controllers::fields_read) lists.
+    /// The interned JSON of the fields that [`fields_read`](crate::kept_fields::fields_read) lists.
     pub(super) fields_json: Name,
     /// Whether the object is part of the initial state.
     pub(super) is_initial: bool,

@@ -8,6 +8,10 @@ mod cache;
 pub mod kinds;
 mod knowledge;
 pub(crate) mod node_cache;
+pub(crate) mod placement;
+pub(crate) mod pods;
+pub(crate) mod references;
+pub(crate) mod resources;
 mod runtime;
 mod sync;
 
@@ -25,7 +29,7 @@ pub(crate) struct Reconciler {
     pub(crate) id: ControllerId,
     /// The actor that its requests are attributed to, if it is part of one that has a variant of its own.
     pub(crate) part_of: Option<Actor>,
-    /// The fields it reads; see [`fields_read`](super::fields_read) for the syntax.
+    /// The fields it reads; see [`fields_read`](crate::kept_fields::fields_read) for the syntax.
     pub(crate) reads: &'static [(GroupKind, &'static [&'static str])],
     /// The annotations it reads, on any kind.
     pub(crate) annotations: &'static [&'static str],

@@ -8,13 +8,13 @@ use super::kinds::{
 use super::node_cache::NodeInfos;
 use super::sync::Plan;
 use super::{ReconcileContext, Reconciler};
-use crate::controllers::builtin::attachments::AbandonedDisk;
-use crate::controllers::builtin::{RECONCILERS, operators};
-use crate::interface::{Context, Controller};
-use crate::job::WorkBudget;
+use crate::controllers::interface::{Context, Controller};
+use crate::controllers::storage::attachments::AbandonedDisk;
+use crate::controllers::{RECONCILERS, operators};
 use crate::model::ControllerId;
 use crate::model::{Action, Actor, Change, Cluster, Config, Digester, DueReason, Item, WatchEvent};
 use crate::object::{Facts, KindId, List, Name, Object, ObjectKey, Time};
+use crate::slices::WorkBudget;
 use crate::{Map, Set};
 use alloc::collections::BTreeMap;
 use alloc::string::ToString;
@@ -120,7 +120,7 @@ impl Reconcilers {
 
     /// Copies the cache if it is large and shared with a clone, and returns whether it did.
     pub(crate) fn unshare(&mut self) -> bool {
-        crate::job::unshare_if_large(self.cache.entries.len(), &mut self.cache)
+        crate::slices::unshare_if_large(self.cache.entries.len(), &mut self.cache)
     }
 
     /// Starts the reconciler that simulates operators. It finalizes every object except those in `unfinalizable_uids`.
@@ -250,7 +250,7 @@ impl Reconcilers {
         }
     }
 
-    /// The interned JSON of the object's fields that [`fields_read`](crate::controllers::fields_read) lists.
+    /// The interned JSON of the object's fields that [`fields_read`](crate::kept_fields::fields_read) lists.
     pub(crate) fn fields_json(&self, key: ObjectKey) -> Option<Name> {
         self.cache.entries.get(&key).map(|entry| entry.fields_json)
     }
@@ -264,7 +264,7 @@ impl Reconcilers {
     /// Returns the fields that a new ReplicaSet or pod inherits from its controller, as interned JSON.
     fn inherited_fields_json(&mut self, object: &Object, cx: &mut Context<'_>) -> Option<Name> {
         let mut reconcile_cx = self.reconcile_context(0, cx);
-        let owner = crate::workloads::controller_of(object)?;
+        let owner = crate::controllers::workloads::controller_of(object)?;
         let kind = reconcile_cx
             .cluster
             .kinds

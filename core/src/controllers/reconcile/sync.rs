@@ -4,12 +4,12 @@ use super::Reconciler;
 use super::cache::{Cache, Task};
 use super::kinds::{GroupKind, NAMESPACE, POD};
 use super::node_cache::NodeInfos;
-use crate::controllers::builtin::attachments::AbandonedDisk;
+use crate::controllers::storage::attachments::AbandonedDisk;
+use crate::controllers::workloads::controller_of;
 use crate::model::ControllerId;
 use crate::model::Gaps;
 use crate::model::{Cluster, Config, Create, DeleteOptions, Patch, Request, Rule, Target, Verb};
 use crate::object::{Facts, KindId, List, Manifest, Name, Object, ObjectKey, ObjectMeta, Time};
-use crate::workloads::controller_of;
 use crate::{Map, Set};
 use alloc::boxed::Box;
 use alloc::string::ToString;
@@ -317,7 +317,7 @@ impl<'a> ReconcileContext<'a> {
             .map(|key| &*cache.entries[key].object)
     }
 
-    /// The object's fields that [`fields_read`](crate::controllers::fields_read) lists; `null` if only its metadata is
+    /// The object's fields that [`fields_read`](crate::kept_fields::fields_read) lists; `null` if only its metadata is
     /// known.
     pub(crate) fn fields(&mut self, object: &Object) -> Arc<Value> {
         self.parse_fields(self.fields_json(object))

@@ -3,7 +3,7 @@
 
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::{Policy, Verb};
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_core::sim::internal::ReferenceClassReason;
 use kubeloupe_core::sim::{Action, Decision, Effect, Item, QueueName, QueueReason, ReferenceClass, WorkerId};

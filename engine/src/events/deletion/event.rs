@@ -3,7 +3,7 @@
 use crate::events::EdgeState;
 use crate::events::causes::Observation;
 use kubeloupe_core::apiserver::{Cluster, Policy};
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, Names, Object};
 use kubeloupe_core::sim::internal::ReferenceClassReason;
 use kubeloupe_core::sim::{Actor, QueueName, QueueReason};

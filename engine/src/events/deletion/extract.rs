@@ -9,15 +9,15 @@ use crate::events::causes::PodCounts;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Change, Verb};
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::controllers::internal::kinds::NODE;
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
 use kubeloupe_core::sim::internal::NamespaceDecision;
 use kubeloupe_core::sim::{
     Action, Actor, Command, Decision, Effect, EventReason, Fault, Item, QueueName, QueueReason, Rule,
     Watcher, World,
 };
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::text::surprise::volume_with_abandoned_storage;
 

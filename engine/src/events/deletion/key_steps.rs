@@ -10,7 +10,7 @@ use crate::events::join_sentences;
 use crate::events::{EdgeState, EdgeStates, KeyEvent};
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, Names, Object, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, QueueName, QueueReason, World};
 use kubeloupe_formats::text::Lang;

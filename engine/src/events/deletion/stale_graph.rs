@@ -1,7 +1,7 @@
 //! Compares the garbage collector's graph with the API server. The graph lags until it has processed every watch event.
 
 use super::event::{Event, EventKind};
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, Object, ObjectKey, OwnerReference};
 use kubeloupe_core::sim::World;
 

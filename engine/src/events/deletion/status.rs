@@ -2,11 +2,11 @@
 
 use super::event::{Event, EventKind, identity_of};
 use kubeloupe_core::apiserver::Verb;
+use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::controllers::internal::kinds::JOB;
-use kubeloupe_core::gc::Identity;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Facts, Object, PodPhase};
 use kubeloupe_core::sim::{Actor, Effect, Rule, World};
-use kubeloupe_core::workloads::controller_of;
 
 /// The word with which the API says that a Pod or a Job has ended, or why a container does not run.
 pub(crate) fn workload_status(world: &World, object: &Object) -> Option<&'static str> {

@@ -5,7 +5,7 @@ use super::model::Model;
 use crate::events::{Operation, describe_queue_reason, full_name, http_method, is_visible_write};
 use crate::text::short_kind;
 use kubeloupe_core::apiserver::{Change, Verb};
-use kubeloupe_core::gc::{GraphChangeKind, Identity};
+use kubeloupe_core::controllers::garbage_collector::{GraphChangeKind, Identity};
 use kubeloupe_core::object::Facts;
 use kubeloupe_core::object::{Name, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Actor, Agent, Call, Effect, Item, QueueName, QueueReason, World};

@@ -4,11 +4,11 @@ use super::Step;
 use super::model::{Entity, Model, Relation};
 use super::state::{Countdown, Presence, Row, State, cleanup_countdown};
 use crate::picture::symbols::PodSymbol;
+use kubeloupe_core::controllers::workloads::controller_of;
+use kubeloupe_core::controllers::workloads::deployment::rolling_update_bounds;
 use kubeloupe_core::object::internal::ConditionMessage;
 use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Actor, Effect, World};
-use kubeloupe_core::workloads::controller_of;
-use kubeloupe_core::workloads::deployment::rolling_update_bounds;
 use tiny_sort::stable::sort_by_key;
 
 /// A run that would need more panels draws no operator.

@@ -12,9 +12,9 @@ use kubeloupe_core::Map;
 use kubeloupe_core::controllers::internal::kinds::{
     API_SERVICE, CLAIM, DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET, SERVICE, STATEFUL_SET, VOLUME,
 };
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, StrategyKind};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::reference::ObjectRef;
 use tiny_sort::stable::sort_by_key;
 

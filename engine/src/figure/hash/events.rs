@@ -7,13 +7,13 @@ use crate::events::{KeyEvent, subject_of};
 use crate::picture::symbols::PodSymbol;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::{Change, Verb};
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::hash::internal::{
     Fnv1a, HASH_LABEL, PreparedTemplate, truncates_replica_set_names, with_collision_count,
 };
 use kubeloupe_core::hash::{Template, replica_set_name};
 use kubeloupe_core::object::{DeploymentFacts, Facts, Name, Object, ObjectKey, PodTemplate, ReplicaSetFacts};
 use kubeloupe_core::sim::{Action, Effect, World};
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
 use tiny_sort::stable::sort_by_key;

@@ -10,7 +10,7 @@ use crate::picture::symbols::{
 };
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::text::format_countdown;
-use kubeloupe_core::nodes::{Limiter, ZoneState};
+use kubeloupe_core::controllers::node_lifecycle::{Limiter, ZoneState};
 use kubeloupe_core::object::Time;
 
 /// In a compact zone of at least this width, the rate is beside the gate instead of below it.

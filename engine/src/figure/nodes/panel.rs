@@ -9,7 +9,7 @@ use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, GOOD, Glyph, darken, draw_actor, draw_actor_title, draw_bar,
 };
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke, text_width, wrap};
-use kubeloupe_core::controllers::eviction::MemoryUse;
+use kubeloupe_core::kubelet::MemoryUse;
 
 const MAX_RANKED_PODS: usize = 6;
 /// In a narrower panel, the bar of a Pod's memory is below its name.

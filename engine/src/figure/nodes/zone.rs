@@ -9,7 +9,7 @@ use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, NEUTRAL, PAUSED, WARNING, draw_bar, draw_zone,
 };
 use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, fit, text_width};
-use kubeloupe_core::nodes::ZoneState;
+use kubeloupe_core::controllers::node_lifecycle::ZoneState;
 
 const BUTTON_WIDTH: f64 = 76.0;
 /// From this width, a close-up has its name and its threshold on one line.

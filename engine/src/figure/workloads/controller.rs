@@ -7,8 +7,8 @@ use crate::picture::symbols::{
 };
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit_phrase, text_width};
 use crate::workloads::{Decision, SYNC_HIGHLIGHT_TIME, verdict_label};
+use kubeloupe_core::controllers::workloads::{EXPECTATIONS_TIMEOUT, ExpectationsCheck};
 use kubeloupe_core::object::Time;
-use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, ExpectationsCheck};
 
 pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
     let first = canvas.drawing.groups.len();

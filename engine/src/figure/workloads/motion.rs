@@ -5,8 +5,8 @@
 use super::ExpectationsPicture;
 use crate::picture::{Clip, Transition};
 use crate::workloads::{Batch, Decision, Requests, Scene};
+use kubeloupe_core::controllers::workloads::{ControlleeExpectations, ExpectationsCheck};
 use kubeloupe_core::object::Duration;
-use kubeloupe_core::workloads::{ControlleeExpectations, ExpectationsCheck};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A longer clip is sped up to this length.

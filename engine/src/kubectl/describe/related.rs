@@ -6,9 +6,9 @@ use crate::kubectl::jsonpath::{find, plain_text};
 use crate::kubectl::manifest::{array_items, manifest, omit_empty, sort_by_fields};
 use crate::kubectl::{pod_status, replicas, select};
 use kubeloupe_core::controllers::internal::kinds::{CLAIM, JOB, NODE, POD, REPLICA_SET};
+use kubeloupe_core::controllers::workloads::is_active;
 use kubeloupe_core::hash::internal::HASH_LABEL;
 use kubeloupe_core::object::{DeploymentFacts, Facts, Object, PodFacts};
-use kubeloupe_core::workloads::is_active;
 use serde_json::{Value, json};
 use tiny_sort::stable::sort_by_key;
 

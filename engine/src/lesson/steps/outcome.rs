@@ -6,9 +6,9 @@ use crate::kubectl::field_text;
 use crate::lens::Lens;
 use crate::lesson::cursor::Cursor;
 use crate::picture::symbols::PodSymbol;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -8,10 +8,10 @@ use crate::lens::Lens;
 use crate::lesson::cursor::Cursor;
 use crate::picture::symbols::PodSymbol;
 use kubeloupe_core::controllers::internal::kinds::{NODE, POD, SERVICE, STATEFUL_SET};
+use kubeloupe_core::controllers::workloads::controller_of;
+use kubeloupe_core::controllers::workloads::deployment::rolling_update_bounds;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::controller_of;
-use kubeloupe_core::workloads::deployment::rolling_update_bounds;
 use kubeloupe_formats::survival::describe_pending_pod;
 use kubeloupe_formats::text::Lang;
 

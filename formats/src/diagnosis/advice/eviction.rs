@@ -7,12 +7,12 @@ use crate::diagnosis::cause::{Message, message, short_duration};
 use crate::snapshot::view::{FIELD_PARSING_COST, array_items, str_or_empty};
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::internal::kinds::{NODE, POD};
-use kubeloupe_core::job::WorkBudget;
-use kubeloupe_core::nodes::{
+use kubeloupe_core::controllers::node_lifecycle::{
     NodeFlags, ZoneKey, ZoneState, names_if_comparison_operators_enabled, tolerated_for,
 };
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, Taint, Time, Toleration};
-use kubeloupe_core::workloads::controller_of;
+use kubeloupe_core::slices::WorkBudget;
 use std::sync::Arc;
 
 /// A pod that remains on a failed node, or on one whose NoExecute taint it does not tolerate.

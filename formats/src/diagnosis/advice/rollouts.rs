@@ -11,9 +11,9 @@ use kubeloupe_core::controllers::internal::is_healthy;
 use kubeloupe_core::controllers::internal::kinds::{
     DAEMON_SET, DEPLOYMENT, NODE, POD, REPLICA_SET, STATEFUL_SET,
 };
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
-use kubeloupe_core::workloads::controller_of;
+use kubeloupe_core::slices::WorkBudget;
 use std::sync::{Arc, LazyLock};
 
 /// The default of `progressDeadlineSeconds`. It also serves for the kinds that have no deadline.

@@ -8,8 +8,8 @@ use crate::snapshot::view::str_or_empty;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{Outcome, Wait};
 use kubeloupe_core::controllers::internal::kinds::RESOURCE_CLAIM;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Facts, Object};
-use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
 
 pub(in crate::diagnosis) const CLAIM_FINALIZER: &str = "kubernetes.io/pvc-protection";

@@ -12,12 +12,12 @@ use crate::dump::draft::{Draft, DraftFacts};
 use crate::dump::leases::Leases;
 use crate::dump::note::Note;
 use crate::epoch::Epoch;
-use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::internal::ConditionMessage;
 use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{
     DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, Kinds, Name, Names, Object, ObjectKey, Time,
 };
+use kubeloupe_core::slices::{WorkBudget, run_to_completion};
 use kubeloupe_core::{Map, Set};
 
 /// The result of [`assemble`].

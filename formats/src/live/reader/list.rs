@@ -9,7 +9,7 @@ use crate::live::LiveError;
 use crate::live::listing::{Listing, NextAction};
 use crate::live::reply::Reply;
 use crate::live::resource::Resource;
-use kubeloupe_core::controllers::internal::needs_body;
+use kubeloupe_core::kept_fields::needs_body;
 
 /// The group and name of each resource whose `spec` or `status` is parsed into typed fields ([`DraftFacts`]).
 /// [`needs_body`] identifies the other kinds of which controllers read more than metadata.

@@ -10,13 +10,13 @@ use kubeloupe_core::Set;
 use kubeloupe_core::controllers::internal::kinds::{
     DAEMON_SET, DEPLOYMENT, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
-use kubeloupe_core::controllers::internal::program::RUN_TIME_ANNOTATION;
+use kubeloupe_core::controllers::workloads::deployment::pod_template_hash;
+use kubeloupe_core::controllers::workloads::is_active;
 use kubeloupe_core::hash::internal::{
     CONTROLLER_REVISION_HASH_LABEL, HASH_LABEL, controller_revision_name, revision_hash,
 };
+use kubeloupe_core::kubelet::program::RUN_TIME_ANNOTATION;
 use kubeloupe_core::object::{Facts, Name};
-use kubeloupe_core::workloads::deployment::pod_template_hash;
-use kubeloupe_core::workloads::is_active;
 use serde_json::{Value, json};
 
 const TRACKING_FINALIZER: &str = "batch.kubernetes.io/job-tracking";

@@ -6,7 +6,7 @@ use crate::scenario::action::{DraftAction, DraftVerb};
 use crate::scenario::fault::DraftFault;
 use crate::scenario::node_fault::DraftNodeFault;
 use kubeloupe_core::apiserver::Reason;
-use kubeloupe_core::nodes::{NodeFault, RefusedCalls, RefusedVerb, ZoneKey};
+use kubeloupe_core::controllers::node_lifecycle::{NodeFault, RefusedCalls, RefusedVerb, ZoneKey};
 use kubeloupe_core::object::{
     ConditionStatus, DiscoveryFailure, GroupError, GroupFailure, KindId, Name, Object,
 };

@@ -19,7 +19,7 @@ use crate::snapshot::NodeSnapshot;
 use crate::wire::MINOR_KEY;
 use kubeloupe_core::apiserver::{Cluster, Verb};
 use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::nodes::{NodeFlags, ZoneKey};
+use kubeloupe_core::controllers::node_lifecycle::{NodeFlags, ZoneKey};
 use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{
     Facts, KindId, KindSource, Kinds, Name, Names, Object, Scope, ServedVersion, builtin_kinds,

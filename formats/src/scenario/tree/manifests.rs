@@ -6,9 +6,7 @@ use crate::error::MAX_TREE_OBJECTS;
 use crate::error::Problem;
 use crate::scenario::parse_duration;
 use crate::snapshot::nodes::default_tolerations;
-use kubeloupe_core::controllers::internal::program::{
-    EXIT_CODE_ANNOTATION, MISSING_IMAGE_ANNOTATION, RUN_TIME_ANNOTATION,
-};
+use kubeloupe_core::kubelet::program::{EXIT_CODE_ANNOTATION, MISSING_IMAGE_ANNOTATION, RUN_TIME_ANNOTATION};
 use serde_json::{Value, json};
 
 pub(super) const ZONE: &str = "Zone";

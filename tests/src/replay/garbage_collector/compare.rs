@@ -3,7 +3,7 @@
 use super::{Replay, StepEffects, call_path, check_eq, string_list, text};
 use crate::replay::{render_object, render_watch_event};
 use kubeloupe_core::apiserver::WatchEvent;
-use kubeloupe_core::gc::{GraphChangeKind, NodeId};
+use kubeloupe_core::controllers::garbage_collector::{GraphChangeKind, NodeId};
 use kubeloupe_core::sim::{Call, QueueName};
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};

@@ -9,7 +9,7 @@ use crate::recording_cluster;
 use kubeloupe_core::apiserver::{Reason, Request, WatchEvent};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::gc::{Identity, NodeId};
+use kubeloupe_core::controllers::garbage_collector::{Identity, NodeId};
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::Flags;
 use kubeloupe_core::sim::Latency;

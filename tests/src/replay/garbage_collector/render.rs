@@ -2,7 +2,7 @@
 
 use super::{Replay, milliseconds_json};
 use kubeloupe_core::apiserver::{Body, PatchForm, Request, Response, Verb};
-use kubeloupe_core::gc::NodeId;
+use kubeloupe_core::controllers::garbage_collector::NodeId;
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sim::{Call, EventReason, EventRecord, Item, QueueName};
 use kubeloupe_formats::wire;

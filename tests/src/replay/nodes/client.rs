@@ -3,7 +3,7 @@
 use super::compare::require_str;
 use super::model_cluster::ModelCluster;
 use kubeloupe_core::apiserver::{ApiServer, Cluster, Patch, Reason, Request, Response, Verb};
-use kubeloupe_core::nodes::NodeClient;
+use kubeloupe_core::controllers::node_lifecycle::NodeClient;
 use kubeloupe_core::object::internal::format_api_time;
 use kubeloupe_core::object::{Facts, Name, Names, Object, PodCondition, Taint, Time};
 use kubeloupe_core::sim::Actor;

@@ -1,6 +1,6 @@
 //! Time conversions and comparisons that the node replays share.
 
-use kubeloupe_core::nodes::Limiter;
+use kubeloupe_core::controllers::node_lifecycle::Limiter;
 use kubeloupe_core::object::Time;
 use serde_json::{Value, json};
 

@@ -2,7 +2,7 @@
 //! its own writes (CB-3, CB-4).
 
 use super::compare::{check_eq, require_str};
-use kubeloupe_core::nodes::{ConsistencyStore, Owner};
+use kubeloupe_core::controllers::node_lifecycle::{ConsistencyStore, Owner};
 use kubeloupe_core::object::{Name, Names};
 use serde_json::{Map, Value, json};
 

@@ -7,7 +7,9 @@ use super::compare::{check_eq, parse_micros, render_time};
 use super::lifecycle_outputs::ExpectedOutputs;
 use super::model_cluster::ModelCluster;
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::nodes::{NodeFlags, NodeLifecycle, NodeSwitches, Rate, SkipReason, ZoneOrder};
+use kubeloupe_core::controllers::node_lifecycle::{
+    NodeFlags, NodeLifecycle, NodeSwitches, Rate, SkipReason, ZoneOrder,
+};
 use kubeloupe_core::object::{Duration, Name, Object, Time};
 use serde_json::{Value, json};
 use std::collections::VecDeque;

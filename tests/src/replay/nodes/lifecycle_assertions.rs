@@ -4,7 +4,7 @@
 use super::compare::check_eq;
 use super::lifecycle::Replay;
 use super::lifecycle_outputs::stored_nodes;
-use kubeloupe_core::nodes::{Limiter, ZoneState};
+use kubeloupe_core::controllers::node_lifecycle::{Limiter, ZoneState};
 use kubeloupe_core::sim::{Effect, EventReason};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;

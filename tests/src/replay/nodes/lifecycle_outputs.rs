@@ -6,7 +6,7 @@
 use super::compare::{check_eq, check_limiter, render_optional_time, render_time};
 use super::lifecycle::Replay;
 use super::model_cluster::{ModelCluster, format_taint};
-use kubeloupe_core::nodes::ZoneState;
+use kubeloupe_core::controllers::node_lifecycle::ZoneState;
 use kubeloupe_core::object::{Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Effect, EventReason};
 use serde_json::{Map, Value, json};

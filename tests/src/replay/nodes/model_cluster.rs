@@ -4,7 +4,7 @@
 use super::client::{Client, Fault};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, DeleteOptions, Request, Target, Verb};
-use kubeloupe_core::nodes::{NodeContext, NodeKinds, NodeStores, PodId};
+use kubeloupe_core::controllers::node_lifecycle::{NodeContext, NodeKinds, NodeStores, PodId};
 use kubeloupe_core::object::{
     Facts, KindId, Name, Names, Object, ObjectKey, ObjectMeta, Taint, Time, builtin_kinds,
 };

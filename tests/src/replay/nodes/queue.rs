@@ -1,7 +1,9 @@
 //! Replays recordings of `RateLimitedTimedQueue` and `UniqueQueue` (RQ-1 to RQ-6).
 
 use super::compare::{check_eq, check_limiter, require_str};
-use kubeloupe_core::nodes::{Limiter, QueueEntry, RateLimitedQueue, TryOutcome, UniqueQueue};
+use kubeloupe_core::controllers::node_lifecycle::{
+    Limiter, QueueEntry, RateLimitedQueue, TryOutcome, UniqueQueue,
+};
 use kubeloupe_core::object::{Duration, Name, Names, Time};
 use serde_json::{Value, json};
 

@@ -4,7 +4,7 @@
 
 use super::compare::{check_eq, parse_micros, render_optional_time, render_time, require_str};
 use super::model_cluster::{ModelCluster, format_taint, parse_taint};
-use kubeloupe_core::nodes::{NodeSwitches, PodId, TaintEviction, min_toleration_time};
+use kubeloupe_core::controllers::node_lifecycle::{NodeSwitches, PodId, TaintEviction, min_toleration_time};
 use kubeloupe_core::object::{
     ConditionStatus, Facts, Name, NodeFacts, PodCondition, PodDetail, PodFacts, PodPhase, Taint, Time,
     Toleration, TolerationOperator,

@@ -1,11 +1,11 @@
 //! Converts between the JSON objects of the workload recordings and the simulation's objects.
 
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::workloads::WorkloadCache;
 use kubeloupe_core::hash::internal::Form;
 use kubeloupe_core::object::{
     Facts, KindId, List, Name, Object, ObjectMeta, OwnerReference, PodTemplate, Time, builtin_kinds,
 };
-use kubeloupe_core::workloads::WorkloadCache;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::wire::{
     HashedTemplate, WorkloadReader, hash_template, read_deployment, read_pod, read_replica_set,

@@ -1,8 +1,8 @@
 //! Replays recordings of `ControllerExpectations` and `UIDTrackingControllerExpectations` (EX-1 to EX-12).
 
 use super::{check_eq, operation_name, strings};
+use kubeloupe_core::controllers::workloads::{Expectations, PodKey, TrackingExpectations};
 use kubeloupe_core::object::{Duration, Name, Names, Time};
-use kubeloupe_core::workloads::{Expectations, PodKey, TrackingExpectations};
 use serde_json::{Map, Value, json};
 
 /// Replays an expectations recording. Returns the number of operations, or the first difference.

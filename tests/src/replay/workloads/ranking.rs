@@ -2,8 +2,8 @@
 
 use super::check_eq;
 use super::codec::Codec;
+use kubeloupe_core::controllers::workloads::{RankedPod, Ranking, ranks, sort};
 use kubeloupe_core::object::{Facts, Object, Time};
-use kubeloupe_core::workloads::{RankedPod, Ranking, ranks, sort};
 use serde_json::Value;
 use std::cmp::Ordering;
 use std::sync::Arc;

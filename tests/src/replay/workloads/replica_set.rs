@@ -5,12 +5,12 @@ use super::expectations::render_pod_keys;
 use super::memory_api::MemoryApi;
 use super::normalize::{compare_logged_errors, merge_duplicates, normalize_calls, sorted, sorted_strings};
 use super::{check_eq, operation_name, strings};
-use kubeloupe_core::object::{Duration, KindId, Object, Time};
-use kubeloupe_core::queue::QueueConfig;
-use kubeloupe_core::workloads::replica_set::{
+use kubeloupe_core::controllers::workloads::replica_set::{
     ControllerEvent, PodEvent, ReplicaSetConfig, ReplicaSetController, SyncAction,
 };
-use kubeloupe_core::workloads::{Payload, PodKey, SyncError, WorkloadCache};
+use kubeloupe_core::controllers::workloads::{Payload, PodKey, SyncError, WorkloadCache};
+use kubeloupe_core::object::{Duration, KindId, Object, Time};
+use kubeloupe_core::queue::QueueConfig;
 use kubeloupe_formats::text::internal::sync_error_message;
 use serde_json::{Value, json};
 use std::sync::Arc;

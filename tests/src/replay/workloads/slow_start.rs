@@ -3,7 +3,7 @@
 use super::check_eq;
 use super::faults::Fault;
 use super::replica_set::Simulation;
-use kubeloupe_core::workloads::SlowStart;
+use kubeloupe_core::controllers::workloads::SlowStart;
 use serde_json::{Value, json};
 
 /// Replays a slow start recording. Returns the number of calls, or the first difference.

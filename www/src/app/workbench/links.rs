@@ -6,7 +6,7 @@ use crate::browser::{address, needs_yaml, page_url, replace_address};
 use crate::state::{Inputs, Lens, LensSource, LinkError, SavedState, SharedCluster, Start};
 use crate::store::Origin;
 use crate::stored::StoredState;
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::slices::WorkBudget;
 use serde_json::Value;
 
 impl Workbench {

@@ -10,7 +10,7 @@ use crate::text::cluster_error;
 use crate::ui::{Job, paint};
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Uint8Array;
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::live::{Base, LiveOptions, LiveReader, Namespace, Reply, Request};
 use std::future::poll_fn;

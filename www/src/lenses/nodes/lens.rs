@@ -10,7 +10,7 @@ use crate::lenses::{LensProps, describe_other_kinds};
 use crate::state::Lens;
 use crate::store::{OpenDocument, Store, use_open_document, use_panel, use_store, use_stores};
 use crate::ui::{PanelState, PanelTab, SidePanel, use_job, use_lang};
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::slices::WorkBudget;
 use std::rc::Rc;
 use yew::prelude::*;
 

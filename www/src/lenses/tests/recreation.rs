@@ -1,8 +1,8 @@
 //! A workload of a recorded dump can be deleted and created again.
 
 use super::*;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::Object;
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::scenario::internal::read_trees;
 use kubeloupe_formats::scenario::read_scenario;
 use std::collections::BTreeMap;

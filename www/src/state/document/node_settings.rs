@@ -1,4 +1,4 @@
-use kubeloupe_core::nodes::{NodeFlags, Rate};
+use kubeloupe_core::controllers::node_lifecycle::{NodeFlags, Rate};
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::Config;
 use kubeloupe_core::versions::{Switch, Switches};

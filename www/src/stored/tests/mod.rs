@@ -10,7 +10,7 @@ pub use releases::{recorded_releases, recorded_state};
 use super::{StoredState, read_drawing, storage};
 use crate::lenses::deletion::model::start_of;
 use crate::state::Setup;
-use kubeloupe_core::job::run_to_completion;
+use kubeloupe_core::slices::run_to_completion;
 use kubeloupe_engine::document::Editor;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;

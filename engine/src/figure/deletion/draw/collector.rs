@@ -10,7 +10,7 @@ use crate::picture::symbols::{
 };
 use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit_phrase, text_width, wrap};
 use crate::text::format_duration;
-use kubeloupe_core::gc::GraphChangeKind;
+use kubeloupe_core::controllers::garbage_collector::GraphChangeKind;
 use kubeloupe_core::object::{Name, Time};
 
 /// The maximum number of items that a queue's accessible description lists.

@@ -3,7 +3,9 @@
 
 use super::{Replay, sortable_time, text};
 use crate::replay::hash::as_i32;
-use kubeloupe_core::workloads::history::{FailureReason, HistoryCall, HistoryResponse, LiveParent, Revision};
+use kubeloupe_core::controllers::workloads::history::{
+    FailureReason, HistoryCall, HistoryResponse, LiveParent, Revision,
+};
 use serde_json::{Value, json};
 
 impl Replay {

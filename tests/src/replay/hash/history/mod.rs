@@ -4,7 +4,7 @@ mod memory_api;
 mod objects;
 
 use super::{as_i32, check_eq};
-use kubeloupe_core::workloads::history::{
+use kubeloupe_core::controllers::workloads::history::{
     CannotAdopt, HistoryContext, HistoryError, Parent, Revision, adopt_orphans, clean_up,
     completed_revision_names, construct_history, list_revisions, select_revisions, truncate,
 };

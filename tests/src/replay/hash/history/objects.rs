@@ -1,13 +1,13 @@
 //! Converts the recorded StatefulSets, DaemonSets, ControllerRevisions and pods to the input types of
-//! [`kubeloupe_core::workloads::history`].
+//! [`kubeloupe_core::controllers::workloads::history`].
 
 use super::{Replay, array_or_empty, sortable_time, text};
 use crate::replay::hash::RECORDED_MINOR;
 use crate::replay::hash::{as_i32, template_from_json};
+use kubeloupe_core::controllers::workloads::history::{Controller, LabelledPod, Parent, Revision};
 use kubeloupe_core::hash::Template;
 use kubeloupe_core::hash::internal::{Form, IntegerFormat, PreparedTemplate, prepare, revision_data};
 use kubeloupe_core::versions::Switches;
-use kubeloupe_core::workloads::history::{Controller, LabelledPod, Parent, Revision};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 use std::sync::Arc;

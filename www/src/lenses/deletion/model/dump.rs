@@ -6,9 +6,9 @@ use crate::state::Inputs;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{KindId, Names, builtin_kinds};
 use kubeloupe_core::sim::Config;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_engine::document::initial::{InitialState, declare_kinds};
 use kubeloupe_formats::LoadError;
 use kubeloupe_formats::dump::internal::DumpReader;
@@ -102,7 +102,7 @@ impl<'a> DumpParser<'a> {
 
     #[cfg(test)]
     pub fn finish(self) -> Result<ParsedDump, String> {
-        kubeloupe_core::job::run_to_completion(self.finish_in_slices(&mut WorkBudget::default()))
+        kubeloupe_core::slices::run_to_completion(self.finish_in_slices(&mut WorkBudget::default()))
     }
 
     /// Returns the objects. Call it when the reader reports that it is done.

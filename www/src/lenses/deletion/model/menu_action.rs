@@ -3,9 +3,9 @@
 use crate::cluster::{ObjectId, Source};
 use crate::state::{is_budget_of, new_budget};
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Object, ObjectKey, OwnerReference};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::document::initial::{
     Change, Draft, Edit, KindDraft, Owner, Rejection, RejectionReason, deletion, manifest_of_copy, target,
 };

@@ -1,8 +1,8 @@
 //! Makes invisible characters in names visible.
 
 use crate::state::{is_invisible, visible_text};
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Names;
+use kubeloupe_core::slices::WorkBudget;
 
 /// Replaces control, bidirectional and zero-width characters with their code points. No cluster accepts such names,
 /// but a dump can contain anything. Returns `None` if there are none.
@@ -46,8 +46,9 @@ mod tests {
         let turned = names.intern("web-\u{202E}dab");
         let same = names.intern("web-⟨U+202E⟩dab");
         let message = names.intern("two\nlines, 中文");
-        let visible_names =
-            |names| kubeloupe_core::job::run_to_completion(visible_names(names, &mut WorkBudget::default()));
+        let visible_names = |names| {
+            kubeloupe_core::slices::run_to_completion(visible_names(names, &mut WorkBudget::default()))
+        };
         let plain = visible_names(&names).unwrap();
         assert_eq!(plain.text(turned), "web-⟨U+202E⟩dab′");
         assert_eq!(plain.text(same), "web-⟨U+202E⟩dab");

@@ -4,7 +4,7 @@ use crate::lenses::deletion::state::{use_deletion, use_playback};
 use crate::store::use_cluster;
 use crate::text::format_duration;
 use crate::ui::use_lang;
-use kubeloupe_core::gc::{DotForm, dot_nodes, write_dot};
+use kubeloupe_core::controllers::garbage_collector::{DotForm, dot_nodes, write_dot};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sim::internal::Metrics;
 use kubeloupe_formats::LoadError;

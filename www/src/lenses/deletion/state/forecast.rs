@@ -10,7 +10,7 @@ use crate::store::{Activity, ShellStore};
 use crate::ui::{Job, JobSlot};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::internal::ImpactRun;
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::slices::WorkBudget;
 use std::cell::Cell;
 use std::rc::Rc;
 

@@ -14,7 +14,7 @@ use crate::store::{Activity, ClusterStore, DocumentStore, Origin, ShellStore, St
 use crate::ui::{Job, JobSlot, paint};
 use kubeloupe_core::analyse::Cascade;
 
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_engine::document::Editor;
 use kubeloupe_formats::scenario::Scenario;
 use serde_json::Value;

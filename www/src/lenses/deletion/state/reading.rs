@@ -5,7 +5,7 @@ use crate::browser::{BlobChunks, load_sample};
 use crate::lenses::deletion::model::{DumpParser, InitialState};
 use crate::state::{Busy, Inputs, Start};
 use crate::ui::{Job, paint};
-use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_formats::dump::internal::{DumpReader, Progress};
 use kubeloupe_formats::scenario::application::ManifestReader;
 use kubeloupe_formats::{LoadError, Problem};

@@ -2,10 +2,10 @@
 
 use super::{ComparedScenario, MAX_REPLICAS, MenuAction, Motion, Suggestion, Target};
 use crate::state::{ExpectationsOptions, Setup, Start};
+use kubeloupe_core::controllers::workloads::EXPECTATIONS_TIMEOUT;
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::{Action, Fault, HistoryError, World};
 use kubeloupe_core::versions::Switch;
-use kubeloupe_core::workloads::EXPECTATIONS_TIMEOUT;
 use kubeloupe_engine::document::{ActionSource, Editor, Operation, Performance, RunMoment, UserAction};
 use kubeloupe_engine::kubectl::Context;
 use kubeloupe_engine::kubectl::internal::Reply;

@@ -5,8 +5,8 @@ use crate::state::{ClusterDocument, ExpectationsOptions, Lens, ScenarioSource, S
 use crate::store::OpenDocument;
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::internal::kinds::{POD, REPLICA_SET};
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::Object;
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::document::UserAction;
 use kubeloupe_engine::workloads::queue_key;
 use kubeloupe_formats::scenario::Scenario;

@@ -3,9 +3,9 @@
 use super::{Comparison, MAX_REPLICAS, Target};
 use crate::state::{Setup, Start};
 use kubeloupe_core::controllers::internal::kinds::{DEPLOYMENT, REPLICA_SET};
+use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Duration, Facts, Object};
 use kubeloupe_core::sim::{Action, Actor, Effect, HistoryError, Schedule, World};
-use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::document::{Editor, Operation, RunMoment, UserAction};
 use kubeloupe_engine::kubectl::internal::Reply;
 use kubeloupe_engine::text::format_duration;

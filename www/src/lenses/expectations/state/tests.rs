@@ -6,8 +6,8 @@ use crate::state::*;
 use crate::store::OpenDocument;
 use crate::stored::StoredState;
 use crate::stored::tests::{assert_released_states, restored, try_restore};
+use kubeloupe_core::controllers::workloads::ExpectationsCheck;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_engine::document::{ChangeName, Document, Editor, RunMoment};
 use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_engine::workloads::{

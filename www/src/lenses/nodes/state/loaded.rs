@@ -1,7 +1,7 @@
 use super::{ScriptedAction, scripted};
 use crate::ui::TimeSlicer;
 use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::nodes::{NodeKinds, ZoneKey};
+use kubeloupe_core::controllers::node_lifecycle::{NodeKinds, ZoneKey};
 use kubeloupe_core::object::Object;
 use kubeloupe_engine::nodes::Roster;
 use kubeloupe_formats::scenario::{Scenario, TimedAction};

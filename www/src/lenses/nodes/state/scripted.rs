@@ -1,7 +1,7 @@
 //! Recognizes the actions of a scenario file as faults of the lens.
 
 use super::{FaultKind, FaultPlan, FaultTarget, LoadedScenario};
-use kubeloupe_core::nodes::{NodeFault, NodeKinds, RefusedVerb};
+use kubeloupe_core::controllers::node_lifecycle::{NodeFault, NodeKinds, RefusedVerb};
 use kubeloupe_core::object::{ConditionStatus, Duration, Time};
 use kubeloupe_core::sim::{Action, Fault};
 use kubeloupe_engine::nodes::Roster;

@@ -3,8 +3,8 @@
 use super::{FaultKind, FaultTarget, LoadedScenario, NodesState};
 use crate::lenses::automatic_actions;
 use crate::state::NodeSettings;
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Time;
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_engine::document::{ChangeName, UserAction};
 use kubeloupe_engine::zone_table::{
     NoPatch, Patch, Row, TableError, ZoneTable, is_disruption, remove_disruptions,

@@ -16,9 +16,9 @@ use kubeloupe_core::Set;
 use kubeloupe_core::analyse::internal::{Baseline, ForecastRun};
 use kubeloupe_formats::manifest::new_world;
 
-use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Config, World};
+use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::snapshot::{Snapshot, read_nodes};

@@ -3,7 +3,7 @@
 use super::*;
 use crate::lenses::nodes::charts::chart_data;
 use crate::lenses::nodes::text::outcome;
-use kubeloupe_core::nodes::{Limiter, ZoneState};
+use kubeloupe_core::controllers::node_lifecycle::{Limiter, ZoneState};
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 
 /// Compares the report with the result of `kubeloupe run` for `text`.
