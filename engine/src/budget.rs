@@ -3,7 +3,8 @@
 //! A unit is roughly a microsecond in the optimised WebAssembly build. `cargo xtask limits "Lesson work"` times the
 //! shapes that the weights are fitted to. Outside [`limited`], nothing is counted.
 
-use crate::{Run, lens::Lens};
+use crate::Run;
+use crate::lenses::Lens;
 use kubeloupe_core::object::{Facts, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::internal::ScenarioRun;

@@ -1,6 +1,6 @@
 //! The built-in scenarios in `samples`.
 
-use crate::lens::Lens;
+use crate::lenses::Lens;
 use crate::scenario_file::ScenarioFile;
 
 /// A built-in scenario.

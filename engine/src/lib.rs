@@ -35,8 +35,6 @@ mod budget;
 #[doc(hidden)]
 pub mod document;
 #[doc(hidden)]
-pub mod events;
-#[doc(hidden)]
 pub mod examples;
 #[doc(hidden)]
 pub mod figure;
@@ -44,11 +42,9 @@ pub mod figure;
 pub mod glossary;
 pub mod kubectl;
 #[doc(hidden)]
-pub mod lens;
+pub mod lenses;
 #[doc(hidden)]
 pub mod lesson;
-#[doc(hidden)]
-pub mod nodes;
 #[doc(hidden)]
 pub mod picture;
 mod recorder;
@@ -60,8 +56,6 @@ mod session;
 pub mod text;
 #[doc(hidden)]
 pub mod view;
-#[doc(hidden)]
-pub mod workloads;
 #[doc(hidden)]
 pub mod yaml;
 #[doc(hidden)]

@@ -3,8 +3,8 @@
 use crate::common::run_to_end;
 use expect_test::expect_file;
 use kubeloupe_engine::Run;
-use kubeloupe_engine::events::{EdgeState, EventLog, KeyEvent, names};
 use kubeloupe_engine::examples::Example;
+use kubeloupe_engine::lenses::events::{EdgeState, EventLog, KeyEvent, names};
 use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_formats::text::Lang;
 use std::fmt::Write;

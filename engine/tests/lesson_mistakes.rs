@@ -68,7 +68,7 @@ lesson: {{ view: nodes, steps: [{{ say: a }}] }}"
         );
         let story = Story::open(
             ScenarioFile::new("a.yaml", &text),
-            kubeloupe_engine::lens::Lens::Nodes.into(),
+            kubeloupe_engine::lenses::Lens::Nodes.into(),
         )
         .unwrap();
         let (caption, warnings) = (story.events().last().unwrap().caption(En), warnings(&text));

@@ -6,7 +6,7 @@ use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::internal::Random;
 use kubeloupe_core::sim::{Actor, Effect};
 use kubeloupe_engine::figure::{Viewport, ZonePicture};
-use kubeloupe_engine::nodes::{NodeRecorder, NodeReport, Roster};
+use kubeloupe_engine::lenses::nodes::{NodeRecorder, NodeReport, Roster};
 use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_engine::text::format_time;
 use kubeloupe_engine::{RecordedStep, Recorder, Run};

@@ -3,8 +3,9 @@
 
 use crate::common::example_story;
 use kubeloupe_engine::figure::{Story, Viewport, Width};
+use kubeloupe_engine::lenses::Lens;
 use kubeloupe_engine::picture::{Clip, Drawing, Group, Shape};
-use kubeloupe_engine::{lens::Lens, scenario_file::ScenarioFile};
+use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_formats::text::Lang;
 use serde_json::json;
 

@@ -9,7 +9,7 @@ use crate::common::sample;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::{figure::Viewport, picture::Drawing};
-use kubeloupe_formats::reference::ObjectRef;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use regex_lite::Regex;
 use sitting::Sitting;
 use std::collections::BTreeMap;

@@ -49,40 +49,25 @@
 #[macro_use]
 #[doc(hidden)]
 pub mod catalogue;
-mod cleanup;
-#[doc(hidden)]
-pub mod condition;
 pub mod diagnosis;
 #[doc(hidden)]
 pub mod dot;
 pub mod dump;
-mod epoch;
 #[doc(hidden)]
 pub mod error;
-mod finalizer;
 pub mod forecast;
 #[doc(hidden)]
-pub mod imported;
-#[doc(hidden)]
 pub mod input;
-mod json;
 pub mod limits;
 #[doc(hidden)]
 pub mod live;
 #[doc(hidden)]
 pub mod manifest;
-mod minor;
 #[doc(hidden)]
 pub mod privacy;
 #[doc(hidden)]
-pub mod provenance;
-#[doc(hidden)]
-pub mod reference;
-#[doc(hidden)]
 pub mod result;
 pub mod scenario;
-mod selector;
-mod skipped_input;
 #[doc(hidden)]
 pub mod snapshot;
 #[doc(hidden)]
@@ -93,7 +78,6 @@ pub mod text;
 pub mod title;
 #[cfg(test)]
 mod typescript;
-mod version_choice;
 #[doc(hidden)]
 pub mod versions;
 #[doc(hidden)]

@@ -389,7 +389,8 @@ fn compare_objects(
         }
     }
     for object in &scenario.objects {
-        let reference = kubeloupe_formats::reference::ObjectRef::of(&scenario.cluster, object).to_string();
+        let reference =
+            kubeloupe_formats::wire::reference::ObjectRef::of(&scenario.cluster, object).to_string();
         if !listed_references.contains(&reference) {
             mismatches.push(format!("{reference} is in neither `final` nor `absent`"));
         }

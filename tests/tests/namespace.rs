@@ -12,7 +12,8 @@ use kubeloupe_core::sim::{
 };
 use kubeloupe_formats::dump::{Options, read_dump};
 use kubeloupe_formats::forecast::internal::built_in_cluster;
-use kubeloupe_formats::{Source, condition, wire};
+use kubeloupe_formats::wire::condition;
+use kubeloupe_formats::{Source, wire};
 use kubeloupe_tests::replay::check_recordings;
 use std::sync::Arc;
 

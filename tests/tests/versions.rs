@@ -25,8 +25,11 @@ fn read_sources() -> Vec<(String, String)> {
             let path = format!("{folder}/{}", entry.file_name().to_string_lossy());
             if entry.path().is_dir() {
                 folders.push(path);
-            } else if !["formats/src/text/switch.rs", "formats/src/version_choice.rs"]
-                .contains(&path.as_str())
+            } else if ![
+                "formats/src/text/switch.rs",
+                "formats/src/versions/version_choice.rs",
+            ]
+            .contains(&path.as_str())
                 && path.ends_with(".rs")
             {
                 let text = fs::read_to_string(entry.path()).expect("the source is UTF-8");

@@ -7,7 +7,7 @@ use kubeloupe_formats::diagnosis::Findings;
 use kubeloupe_formats::diagnosis::internal::{DiagnosisRun, FullReport};
 use kubeloupe_formats::forecast::Forecaster;
 use kubeloupe_formats::forecast::internal::with_skipped_input;
-use kubeloupe_formats::provenance::Provenance;
+use kubeloupe_formats::forecast::provenance::Provenance;
 use kubeloupe_formats::result::SkippedInput;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;

@@ -10,7 +10,7 @@ use kubeloupe_core::hash::internal::{safe_decode, safe_encode};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::forecast::internal::with_skipped_input;
-use kubeloupe_formats::provenance::Provenance;
+use kubeloupe_formats::forecast::provenance::Provenance;
 use kubeloupe_formats::template::TemplateReader;
 use kubeloupe_formats::template::internal::{
     CollisionReport, HashOptions, HashReport, Templates, describe_hash_error, parse_minors,

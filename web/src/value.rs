@@ -1,7 +1,7 @@
 //! Converts serializable data to JavaScript values and to JSON.
 
 use js_sys::{JSON, Object};
-use kubeloupe_formats::provenance::Provenance;
+use kubeloupe_formats::forecast::provenance::Provenance;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::{JsCast, JsValue};

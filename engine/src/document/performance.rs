@@ -5,7 +5,7 @@
 
 use super::action::ALL_STEPS;
 use super::{Operation, RunMoment, UserAction};
-use crate::nodes::NodeRecorder;
+use crate::lenses::nodes::NodeRecorder;
 use crate::run::UserEntry;
 use crate::{Recorder, Run, Session};
 use kubeloupe_core::object::{Duration, Time};

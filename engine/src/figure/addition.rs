@@ -3,7 +3,7 @@
 use super::painter::Painter;
 use super::pins::PinnedField;
 use super::{Story, Viewport};
-use crate::events::KeyEvent;
+use crate::lenses::events::KeyEvent;
 use crate::picture::{Clip, Drawing, Rect};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;

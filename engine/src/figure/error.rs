@@ -1,5 +1,5 @@
 use super::deletion::{MAX_BOXES, MAX_DELETION_OBJECTS};
-use crate::lens::Lens;
+use crate::lenses::Lens;
 use kubeloupe_core::sim::HistoryError;
 use kubeloupe_formats::LoadError;
 use kubeloupe_formats::result::ExpectationResult;

@@ -1,7 +1,7 @@
 //! What a lesson's pictures omit, for the app to omit as well when a reader continues there.
 
 use super::Appearance;
-use crate::events::KeySteps;
+use crate::lenses::events::KeySteps;
 use kubeloupe_core::object::Names;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;

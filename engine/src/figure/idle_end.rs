@@ -1,7 +1,7 @@
 //! Stops a figure's clock when nothing that the reader can see changes any more.
 
 use crate::Run;
-use crate::events::{EventLog, KeyEvent};
+use crate::lenses::events::{EventLog, KeyEvent};
 use kubeloupe_core::object::{Duration, Time};
 
 /// The watch events of a change arrive within this time.

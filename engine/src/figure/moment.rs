@@ -1,8 +1,8 @@
 //! Draws a [`Story`], a finished run, at an event or at any time between its events.
 
 use super::{Story, Viewport};
-use crate::events::KeyEvent;
-use crate::lens::Lens;
+use crate::lenses::Lens;
+use crate::lenses::events::KeyEvent;
 use crate::picture::{Clip, Drawing, Transition};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;

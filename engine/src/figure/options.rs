@@ -1,6 +1,6 @@
 use super::{Detail, ScriptedRequest};
-use crate::events::{KeyEvent, matches_wildcard};
-use crate::lens::Lens;
+use crate::lenses::Lens;
+use crate::lenses::events::{KeyEvent, matches_wildcard};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::title::ActionTitle;
 use serde::Deserialize;

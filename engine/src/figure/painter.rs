@@ -3,7 +3,7 @@
 use super::deletion::SharedLayout;
 use super::pins::PinnedField;
 use super::{Appearance, FigureError, StoryOptions, Viewport};
-use crate::events::{EventLog, KeyEvent};
+use crate::lenses::events::{EventLog, KeyEvent};
 use crate::picture::{Clip, Drawing, Transition};
 use crate::recorder::RecordedStep;
 use crate::run::Run;

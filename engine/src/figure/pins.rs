@@ -11,8 +11,8 @@ use crate::picture::{Drawing, Ink, Pen, Rect, fit, text_width};
 use crate::picture::{Group, Point, Tone};
 use crate::text::short_uid;
 use kubeloupe_core::object::{Name, Object, Time};
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use serde_json::Value;
 use std::sync::Arc;
 

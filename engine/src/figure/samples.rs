@@ -2,7 +2,7 @@
 
 use super::{Appearance, Story};
 use crate::budget;
-use crate::events::subject_of;
+use crate::lenses::events::subject_of;
 use crate::run::Run;
 use kubeloupe_core::Map;
 use kubeloupe_core::object::{Name, Object};

@@ -1,7 +1,7 @@
 //! Hides the parts of a picture that a lesson has not introduced yet, and dims what a step is not about.
 
 use super::Appearance;
-use crate::lens::Lens;
+use crate::lenses::Lens;
 use crate::picture::{Clip, Drawing, Group, Rect};
 
 const DIMMED_OPACITY: f64 = 0.3;

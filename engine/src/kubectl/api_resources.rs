@@ -6,7 +6,7 @@ use super::client::Client;
 use super::table::format_table;
 use kubeloupe_core::object::{DiscoveryFailure, Kind};
 use kubeloupe_formats::forecast::internal::SHORT_NAMES;
-use kubeloupe_formats::reference::qualified_name;
+use kubeloupe_formats::wire::reference::qualified_name;
 use tiny_sort::stable::sort_by_key;
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {

@@ -11,7 +11,7 @@ use kubeloupe_core::object::{KindId, Object};
 use kubeloupe_formats::manifest::{
     check_job_selector, check_new_spec, current, redact_secret, three_way_patch,
 };
-use kubeloupe_formats::reference::qualified_name;
+use kubeloupe_formats::wire::reference::qualified_name;
 use serde_json::{Value, json};
 
 pub(super) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";

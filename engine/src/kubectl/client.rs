@@ -19,10 +19,10 @@ use kubeloupe_formats::manifest::review::Remark;
 use kubeloupe_formats::manifest::{
     as_metadata_patch, changed_paths, current, describe_run_note, redact_secret,
 };
-use kubeloupe_formats::reference::qualified_name;
 use kubeloupe_formats::scenario::internal::read_action;
 use kubeloupe_formats::text::describe_error;
 use kubeloupe_formats::text::internal::status_message;
+use kubeloupe_formats::wire::reference::qualified_name;
 use kubeloupe_formats::{Source, wire};
 use serde_json::{Value, json};
 use std::borrow::Cow;

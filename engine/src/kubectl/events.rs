@@ -6,7 +6,7 @@ use super::columns::{Cell, age_since};
 use super::manifest::{omit_empty, sort_by_fields};
 use super::pending::back_off_message;
 use super::storage;
-use crate::events::workload_status;
+use crate::lenses::events::workload_status;
 use kubeloupe_core::controllers::internal::kinds::CLAIM;
 use kubeloupe_core::object::{Duration, Name, Object, Time};
 use kubeloupe_core::sim::{Effect, EventReason, QueueName};

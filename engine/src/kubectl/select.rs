@@ -10,7 +10,7 @@ use kubeloupe_core::controllers::internal::kinds::NAMESPACE;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::forecast::internal::{Selector, kinds_named};
-use kubeloupe_formats::reference::qualified_name;
+use kubeloupe_formats::wire::reference::qualified_name;
 use serde_json::Value;
 use tiny_sort::stable::sort_by_key;
 

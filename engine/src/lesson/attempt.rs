@@ -16,8 +16,8 @@ use crate::kubectl::{
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Duration, Object, Time};
 use kubeloupe_core::sim::World;
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use std::rc::Rc;
 
 /// The virtual time that a move takes in a challenge that sets `wait`. The clock of such a challenge is stopped

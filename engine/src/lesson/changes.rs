@@ -2,8 +2,8 @@
 
 use super::Attempt;
 use super::object_check::is_cached;
-use crate::events::{KeyEvent, subject_of};
-use crate::lens::Lens;
+use crate::lenses::Lens;
+use crate::lenses::events::{KeyEvent, subject_of};
 use kubeloupe_core::object::{Facts, Name, Object, PodTemplate};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::dump::Epoch;

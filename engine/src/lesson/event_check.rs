@@ -4,7 +4,7 @@ use super::LessonError;
 use super::error::invalid_value_error;
 use super::format::GoalSpec;
 use super::pattern::Pattern;
-use crate::events::KeyEvent;
+use crate::lenses::events::KeyEvent;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::scenario::internal::{Comparison, Operator, parse_duration};
 use std::ops::RangeInclusive;

@@ -59,7 +59,7 @@ pub fn explore(source: Source<'_>, max_moves: Option<usize>, lang: Lang) -> Resu
 /// Like [`explore`]. `view` is used if the file names no view.
 pub fn explore_in(
     source: Source<'_>,
-    view: Option<crate::lens::Lens>,
+    view: Option<crate::lenses::Lens>,
     max_moves: Option<usize>,
     lang: Lang,
 ) -> Result<Exploration, LessonError> {

@@ -6,7 +6,7 @@ use super::pattern::{EventOrTime, Pattern};
 use super::schema::{self, Either};
 use super::{LessonError, Text};
 use crate::figure::{Detail, Link};
-use crate::lens::Lens;
+use crate::lenses::Lens;
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, Deserializer, Error};
 use serde_json::{Map, Value, json};

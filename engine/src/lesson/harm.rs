@@ -2,7 +2,7 @@
 
 use super::format::Allowed;
 use super::text::Text;
-use crate::events::{matches_wildcard, subject_of};
+use crate::lenses::events::{matches_wildcard, subject_of};
 use kubeloupe_core::object::{Name, Object, OwnerReference};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;

@@ -2,7 +2,7 @@
 
 use super::{Challenge, LessonError, Prediction, Script, Text};
 use crate::figure::Story;
-use crate::lens::Lens;
+use crate::lenses::Lens;
 use kubeloupe_formats::Source;
 
 /// A simulated lesson. Use [`Script`] to include the options of its steps.

@@ -2,7 +2,7 @@
 
 use super::script::{lesson_text, read_file};
 use super::{LessonError, Script};
-use crate::lens::Lens;
+use crate::lenses::Lens;
 use kubeloupe_formats::Source;
 use serde_json::{Map, Value};
 

@@ -7,14 +7,14 @@ use super::error::{not_allowed_error, requires_error};
 use super::format::OptionSpec;
 use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Text};
-use crate::events::matches_wildcard;
 use crate::kubectl::{delete_command, patch_command, remove_finalizer_command, target_args};
-use crate::lens::Lens;
+use crate::lenses::Lens;
+use crate::lenses::events::matches_wildcard;
 use crate::text::format_duration;
 use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::object::{Duration, Facts, Name, Object, OwnerReference};
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::scenario::internal::parse_duration;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use serde_json::{Value, json};
 
 /// A move that the author wrote.

@@ -5,9 +5,10 @@ use super::cursor::Cursor;
 use super::error::sentence_separator;
 use super::pattern::Pattern;
 use super::scenario_draft::ScenarioDraft;
-use crate::events::{EventLog, KeyEvent, UnfinishedDrain};
 use crate::figure::Story;
-use crate::{Run, budget, lens::Lens};
+use crate::lenses::Lens;
+use crate::lenses::events::{EventLog, KeyEvent, UnfinishedDrain};
+use crate::{Run, budget};
 
 /// The most events that a message offers.
 const MAX_OFFERED: usize = 3;

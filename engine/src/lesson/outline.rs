@@ -4,7 +4,7 @@
 use super::compile::compile_answers;
 use super::{Layout, Script};
 use crate::figure::{Moment, Story};
-use crate::lens::Lens;
+use crate::lenses::Lens;
 use crate::picture::Clip;
 use kubeloupe_formats::scenario::pod_names::CreatedPod;
 use serde_json::{Value, json};

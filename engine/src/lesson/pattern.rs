@@ -2,7 +2,8 @@
 
 use super::LessonError;
 use super::error::suggestion;
-use crate::events::{self, KeyEvent, matches_wildcard};
+use crate::lenses::events;
+use crate::lenses::events::{KeyEvent, matches_wildcard};
 use kubeloupe_formats::error::closest_match;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -95,7 +96,7 @@ impl Pattern {
     }
 
     /// Whether a view can have events with this name.
-    pub(super) fn is_named_in(&self, view: crate::lens::Lens) -> bool {
+    pub(super) fn is_named_in(&self, view: crate::lenses::Lens) -> bool {
         events::names_in(view).any(|name| name == self.name)
     }
 

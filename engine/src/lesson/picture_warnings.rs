@@ -3,11 +3,11 @@
 use super::cursor::Cursor;
 use super::{LessonError, Text};
 use crate::figure::{Moment, Story, Width};
-use crate::lens::Lens;
-use kubeloupe_formats::reference::ObjectRef;
+use crate::lenses::Lens;
 use kubeloupe_formats::scenario::RunOptions;
 use kubeloupe_formats::scenario::internal::ScenarioRun;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::reference::ObjectRef;
 
 /// Warns if the requests that a step has added to the `earlier_count` actions leave the picture as it was.
 pub(super) fn unchanged_picture_warning(

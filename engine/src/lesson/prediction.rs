@@ -7,7 +7,7 @@ use super::error::{
 use super::format::{AnswerSpec, StepSpec};
 use super::pattern::Pattern;
 use super::{LessonError, Text};
-use crate::events::KeyEvent;
+use crate::lenses::events::KeyEvent;
 use crate::text::format_duration;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::scenario::internal::parse_duration;

@@ -2,8 +2,8 @@
 //! that scaling down or lowering a budget does not change it.
 
 use super::harm::Harm;
-use crate::events::{matches_wildcard, subject_of};
 use crate::kubectl::selector_text;
+use crate::lenses::events::{matches_wildcard, subject_of};
 use kubeloupe_core::controllers::internal::is_healthy;
 use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Facts, Name, Object};

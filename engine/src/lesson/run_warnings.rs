@@ -3,7 +3,7 @@
 use super::LessonError;
 use super::error::{nearest_name, suggestion};
 use super::scenario_draft::ScenarioDraft;
-use crate::events::{awaited_disabled_controller, subject_of};
+use crate::lenses::events::{awaited_disabled_controller, subject_of};
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::workloads::controller_of;

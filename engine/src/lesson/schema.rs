@@ -93,7 +93,9 @@ impl JsonSchema for Pattern {
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        let names = Vec::from_iter(std::collections::BTreeSet::from_iter(crate::events::names()));
+        let names = Vec::from_iter(std::collections::BTreeSet::from_iter(
+            crate::lenses::events::names(),
+        ));
         json_schema!({
             "description": "An event as `name subject (detail)`. `kubeloupe run --events FILE` lists them.",
             "type": "string",

@@ -11,11 +11,13 @@ use super::scripted::MAX_LINKS;
 use super::steps::{self, Branch, ResolvedSteps, Scene};
 use super::text::{is_language_tag, normalize_tag};
 use super::{Challenge, LessonError, Text, pod_log};
+use crate::budget;
 use crate::figure::{Appearance, StoryOptions};
-use crate::{budget, lens::Lens, scenario_file::ScenarioFile};
+use crate::lenses::Lens;
+use crate::scenario_file::ScenarioFile;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_formats::Source;
-use kubeloupe_formats::imported::MAX_MANIFEST_BYTES;
+use kubeloupe_formats::error::imported::MAX_MANIFEST_BYTES;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::internal::{
     ParsedScenario, has_section, has_tree_or_steps, is_command, read_tree,

@@ -4,15 +4,15 @@ use super::LessonError;
 use super::error::{check_length, requires_error, suggestion};
 use super::format::{StepSpec, parse_at};
 use super::scenario_draft::ScenarioDraft;
-use crate::events::subject_of;
 use crate::figure::{Link, Pin, ScriptedRequest, Wording};
-use crate::lens::Lens;
+use crate::lenses::Lens;
+use crate::lenses::events::subject_of;
 use kubeloupe_core::object::{Object, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::forecast::internal::kinds_named;
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::scenario::internal::expand_created;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use serde_json::{Value, json};
 
 pub(super) const MAX_LINKS: usize = 12;

@@ -3,7 +3,7 @@
 use super::pattern::Pattern;
 use super::steps::Scene;
 use crate::figure::Staging;
-use crate::lens::Lens;
+use crate::lenses::Lens;
 use crate::picture::{Group, Keyframe};
 
 const MAX_KEYS: usize = 8;

@@ -1,7 +1,7 @@
 //! Maps the state of objects and references to their appearance.
 
 use super::{EdgeStyle, Ink, NodeStyle, Row, Tone};
-use crate::events::EdgeState;
+use crate::lenses::events::EdgeState;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, ObjectMeta, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;

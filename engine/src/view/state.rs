@@ -13,8 +13,8 @@ use kubeloupe_core::informer;
 use kubeloupe_core::object::{Facts, Name, Time};
 use kubeloupe_core::queue::{QueueKey, WorkQueue};
 use kubeloupe_core::sim::{self, Item};
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::internal::workload_key;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use serde_json::Value;
 
 impl Context<'_> {

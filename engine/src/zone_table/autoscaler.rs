@@ -4,7 +4,7 @@ use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::manifest;
-use kubeloupe_formats::reference::ObjectRef;
+use kubeloupe_formats::wire::reference::ObjectRef;
 
 /// The group and kind of an autoscaler, its resource for kubectl, the fields of its bounds, and its default minimum.
 type AutoscalerKind<'a> = ((&'a str, &'a str), &'a str, [&'a str; 2], usize);

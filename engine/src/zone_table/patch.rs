@@ -13,9 +13,9 @@ use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::forecast::internal::shell_quote;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::scenario::internal::read_action;
 use kubeloupe_formats::survival::UnknownReason;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use kubeloupe_formats::{Source, manifest};
 use serde_json::{Value, json};
 

@@ -3,13 +3,13 @@
 use super::ZoneTable;
 use super::patch::{NoPatch, Patch};
 use super::row::{Outcome, Row};
-use crate::events::join_sentences;
+use crate::lenses::events::join_sentences;
 use kubeloupe_formats::dump::Note;
+use kubeloupe_formats::error::imported::ImportNote;
 use kubeloupe_formats::forecast::internal::{escape_markdown, sanitize};
-use kubeloupe_formats::imported::ImportNote;
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::internal::describe_note;
 use kubeloupe_formats::text::{Lang, describe_notes};
+use kubeloupe_formats::wire::reference::ObjectRef;
 use serde::Serialize;
 
 /// For each row, the result of [`ZoneTable::offer`]. It is empty if no patches were asked for.

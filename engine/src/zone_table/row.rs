@@ -11,12 +11,12 @@ use kubeloupe_core::scheduler::ZoneSpread;
 use kubeloupe_core::sim::World;
 use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::imported::ImportNote;
-use kubeloupe_formats::reference::ObjectRef;
+use kubeloupe_formats::error::imported::ImportNote;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::survival::{
     Cause, Severity, Survival, Unknown, UnknownReason, find_unstarted, round_wait,
 };
+use kubeloupe_formats::wire::reference::ObjectRef;
 use serde_json::Value;
 use std::cmp::Reverse;
 use tiny_sort::stable::sort_by_key;

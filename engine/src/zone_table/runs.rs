@@ -1,7 +1,7 @@
 //! The simulations behind the table.
 
 use crate::document::{Performance, UserAction};
-use crate::nodes::run_end;
+use crate::lenses::nodes::run_end;
 use crate::{Run, Session};
 use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::controllers::node_lifecycle::{NodeFault, ZoneKey};

@@ -3,14 +3,14 @@
 use super::ZoneTable;
 use super::patch::{NoPatch, Patch};
 use super::row::{Outcome, Row};
-use crate::events::join_sentences;
+use crate::lenses::events::join_sentences;
 use kubeloupe_core::controllers::internal::kinds::{DEPLOYMENT, STATEFUL_SET};
 use kubeloupe_core::scheduler::ZoneSpread;
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::survival::{
     Cause, Severity, UnknownReason, Wait, describe_kept_nodes, format_rounded_wait, format_wait,
 };
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::reference::ObjectRef;
 
 /// A sentence names at most this many workloads.
 const MAX_NAMES: usize = 5;

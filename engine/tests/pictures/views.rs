@@ -6,10 +6,10 @@ use kubeloupe_core::object::{ConditionStatus, Facts, Name, PodPhase, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_engine::figure::{ExpectationsPicture, FigureError, Story, Width, ZonePicture};
-use kubeloupe_engine::lens::Lens;
-use kubeloupe_engine::nodes::{NodeRecorder, NodeReport, Roster};
+use kubeloupe_engine::lenses::Lens;
+use kubeloupe_engine::lenses::expectations::{Recording, Scene, caption, key_positions};
+use kubeloupe_engine::lenses::nodes::{NodeRecorder, NodeReport, Roster};
 use kubeloupe_engine::picture::Drawing;
-use kubeloupe_engine::workloads::{Recording, Scene, caption, key_positions};
 use kubeloupe_formats::text::Lang;
 use serde_json::json;
 

@@ -1,8 +1,8 @@
 //! Builds shell-safe kubectl commands that apply an [`Edit`] or inspect an object.
 
 use crate::forecast::escape::{sanitize, shell_quote, shell_word};
-use crate::json::to_json;
-use crate::reference::{kubectl_resource_name, qualified_name};
+use crate::wire::json::to_json;
+use crate::wire::reference::{kubectl_resource_name, qualified_name};
 use kubeloupe_core::analyse::diagnosis::{Edit, Finding, Missing, ReferenceChange};
 use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, OwnerReference};

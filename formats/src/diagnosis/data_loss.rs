@@ -1,10 +1,10 @@
 //! The data that is at risk when an object is deleted. A deletion cannot be undone, so the data is at risk even if the
 //! simulation leaves the object terminating.
 
-use crate::cleanup::{Cleanup, finalizer_cleanups};
-use crate::finalizer::{KnownFinalizer, known_finalizer};
-use crate::reference::object_display_name;
+use crate::forecast::cleanup::{Cleanup, finalizer_cleanups};
+use crate::forecast::finalizer::{KnownFinalizer, known_finalizer};
 use crate::snapshot::view::{FIELD_PARSING_COST, SnapshotView, array_items, str_or_empty};
+use crate::wire::reference::object_display_name;
 use kubeloupe_core::controllers::internal::kinds::{CLAIM, NAMESPACE, POD, VOLUME};
 use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::slices::WorkBudget;

@@ -23,7 +23,7 @@ mod summary;
 mod unfinished;
 mod vetting;
 
-pub(crate) use crate::finalizer::known_finalizer;
+pub(crate) use crate::forecast::finalizer::known_finalizer;
 #[cfg(test)]
 pub(crate) use report::{AdvisedFix, FinalizerReport, FixReport};
 pub(crate) use unfinished::{UnfinishedRollout, describe_remaining_objects};

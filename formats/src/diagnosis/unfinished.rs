@@ -3,8 +3,8 @@
 use super::DiagnosisOptions;
 use super::grouping::UNEVICTED_POD_PROBLEM;
 use super::run::analyse;
-use crate::reference::{key_display_name, object_display_name};
 use crate::text::Lang;
+use crate::wire::reference::{key_display_name, object_display_name};
 use kubeloupe_core::analyse::diagnosis::{Coverage, Problem};
 use kubeloupe_core::analyse::internal::ForecastRun;
 use kubeloupe_core::sim::World;

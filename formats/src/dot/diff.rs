@@ -1,6 +1,6 @@
 use super::{DotGraph, DotVertex};
 use crate::catalogue::Lang;
-use crate::json::to_json;
+use crate::wire::json::to_json;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -412,7 +412,7 @@ impl Seed for LenientTimestamp {
 
     fn token(self, token: Token<'_>) -> Result<Option<i64>, ReadError> {
         Ok(match token {
-            Token::Text(text) => crate::epoch::parse_timestamp(text).ok().flatten(),
+            Token::Text(text) => crate::wire::epoch::parse_timestamp(text).ok().flatten(),
             _ => None,
         })
     }

@@ -2,7 +2,7 @@
 
 use crate::dump::allow_list::Filter;
 use crate::dump::draft::{Draft, DraftFacts, DraftFields, DraftNamespace};
-use crate::epoch::Epoch;
+use crate::wire::epoch::Epoch;
 use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{
     CrdFacts, Facts, IpAddressFacts, KindId, Kinds, LeaseFacts, List, Name, Names, NamespaceCondition,
@@ -107,7 +107,7 @@ fn namespace_facts(
     let mut conditions: Vec<NamespaceCondition> = draft.conditions;
     for condition in &mut conditions {
         condition.last_transition = condition.last_transition.map(|time| epoch.time(time.0));
-        crate::condition::parse_raw_message(names, condition);
+        crate::wire::condition::parse_raw_message(names, condition);
     }
     NamespaceFacts {
         spec_finalizers: List::from(draft.spec_finalizers),

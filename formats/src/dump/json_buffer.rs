@@ -1,6 +1,6 @@
 //! A buffer for JSON that is written in many short pieces. With a `String`, WebAssembly calls the host to copy each.
 
-use crate::json::to_json;
+use crate::wire::json::to_json;
 
 /// Enough for the kept fields of most objects.
 const INITIAL_BYTES: usize = 1024;

@@ -23,7 +23,7 @@ impl Leases {
     }
 
     /// The nodes whose kubelets stopped renewing their leases.
-    pub(super) fn unresponsive_nodes(&self, dump_time: crate::epoch::Epoch) -> Vec<Name> {
+    pub(super) fn unresponsive_nodes(&self, dump_time: crate::wire::epoch::Epoch) -> Vec<Name> {
         // Limit the newest renewal to the time of the dump. A later one comes from a clock that runs fast.
         let newest_renew_time = self
             .newest_renew_time

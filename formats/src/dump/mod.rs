@@ -19,6 +19,7 @@ mod json_buffer;
 mod leases;
 mod managed_fields;
 mod metadata;
+pub(crate) mod minor;
 mod node_fields;
 mod node_status;
 pub(crate) mod note;
@@ -29,8 +30,8 @@ mod source_notes;
 mod template_sample;
 mod watch;
 
-pub use crate::epoch::Epoch;
-pub use crate::imported::ImportNote;
+pub use crate::error::imported::ImportNote;
+pub use crate::wire::epoch::Epoch;
 pub use note::Note;
 
 pub(crate) use accumulator::Accumulator;

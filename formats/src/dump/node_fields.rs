@@ -1,12 +1,12 @@
 //! Reads the fields of Nodes and pods that the node controllers need, if [`Options::nodes`](super::Options::nodes) is
 //! set.
 
-use crate::epoch::Epoch;
 use crate::input::{
     Context, ElementVisitor, FieldVisitor, LenientBool, LenientInteger, LenientText, ListSeed, MapReader,
     MappingSeed, ReadError, Seed,
 };
 use crate::limits::Limit;
+use crate::wire::epoch::Epoch;
 use kubeloupe_core::object::{
     ConditionStatus, Name, Names, NodeCondition, NodeFacts, PodCondition, PodDetail, Taint, Time, Toleration,
     TolerationOperator,
@@ -243,7 +243,7 @@ fn read_timestamp<'de>(
     map: &mut impl MapReader<'de>,
 ) -> Result<Option<i64>, ReadError> {
     let text = read_interned_string(context, map)?;
-    Ok(crate::epoch::parse_timestamp(context.names.text(text))
+    Ok(crate::wire::epoch::parse_timestamp(context.names.text(text))
         .ok()
         .flatten())
 }

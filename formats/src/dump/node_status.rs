@@ -3,8 +3,8 @@
 use super::Accumulator;
 use super::draft::{Draft, DraftFields};
 use crate::dump::inference::InferredVersion;
-use crate::epoch::parse_timestamp;
-use crate::minor::parse_minor;
+use crate::dump::minor::parse_minor;
+use crate::wire::epoch::parse_timestamp;
 use kubeloupe_core::object::Names;
 use kubeloupe_core::versions::SUPPORTED_MINORS;
 use serde_json::Value;

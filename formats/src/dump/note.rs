@@ -1,6 +1,6 @@
+use crate::error::imported::ImportNote;
 use crate::error::{LoadError, Place, Problem};
 use crate::error::{Warning, WarningKind};
-use crate::imported::ImportNote;
 use crate::input::source::FileSkipReason;
 use kubeloupe_core::object::{KindId, Name, ObjectKey};
 use kubeloupe_core::versions::{Gate, Switch};

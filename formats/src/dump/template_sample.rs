@@ -2,7 +2,7 @@
 //! Kubernetes version.
 
 use super::inference::REPLICA_SETS_EXAMINED;
-use crate::epoch::parse_timestamp;
+use crate::wire::epoch::parse_timestamp;
 use kubeloupe_core::hash::Template;
 use kubeloupe_core::hash::internal::HASH_LABEL;
 use kubeloupe_core::object::{Name, Names, ObjectMeta};

@@ -1,9 +1,9 @@
 //! Formats a [`LoadError`] in English or Simplified Chinese.
 
 use crate::catalogue::Lang;
+use crate::error::imported::MAX_MANIFEST_BYTES;
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::error::{MAX_TREE_DEPTH, MAX_TREE_LINES, MAX_TREE_OBJECTS};
-use crate::imported::MAX_MANIFEST_BYTES;
 use crate::limits::Limit;
 use kubeloupe_core::versions::internal::GateState;
 use kubeloupe_core::versions::{Gate, GateError};

@@ -1,5 +1,6 @@
 //! Errors in the input, and warnings about it.
 
+pub mod imported;
 pub(crate) mod message;
 mod problem;
 mod warning;

@@ -1,7 +1,7 @@
 //! The causes of errors.
 
 use super::WarningKind;
-use crate::imported::ImportNote;
+use crate::error::imported::ImportNote;
 use crate::limits::Limit;
 use kubeloupe_core::versions::{Gate, GateError};
 

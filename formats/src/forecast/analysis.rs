@@ -128,7 +128,7 @@ impl DeletionAnalysis {
     /// Streams [`DeletionAnalysis::json`] without holding it in memory. `on_chunk` is called with each chunk but the
     /// last, which is returned.
     pub fn json_chunks(&self, on_chunk: &mut dyn FnMut(&str)) -> String {
-        crate::json::to_json_chunks(&self.full_report(), on_chunk)
+        crate::wire::json::to_json_chunks(&self.full_report(), on_chunk)
     }
 
     /// The data of [`DeletionAnalysis::json`], for other serializers.
@@ -309,8 +309,9 @@ impl Asking {
     #[must_use]
     pub fn with_drain_options(mut self, options: DrainOptions, pod_selector: Option<&Selector<'_>>) -> Self {
         self.drain_options = options;
-        self.pod_selector =
-            pod_selector.map_or_else(String::new, |selector| crate::json::to_json(&selector.to_json()));
+        self.pod_selector = pod_selector.map_or_else(String::new, |selector| {
+            crate::wire::json::to_json(&selector.to_json())
+        });
         self
     }
 

@@ -2,9 +2,9 @@
 
 use super::escape::shell_word;
 use super::tree::format_rounded_time;
-use crate::reference::key_display_name;
-use crate::selector::selector_text;
+use crate::input::selector::selector_text;
 use crate::text::{Lang, describe_holds};
+use crate::wire::reference::key_display_name;
 use kubeloupe_core::analyse::drains::DrainResult;
 use kubeloupe_core::analyse::internal::Impact;
 use kubeloupe_core::controllers::eviction::{Hold, PodFilter};

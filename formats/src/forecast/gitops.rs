@@ -1,8 +1,8 @@
 //! Formats the warnings and assumptions ([`Caveat`]) about objects that Argo CD, Flux or Helm does not delete.
 
 use super::summary::abbreviated_list;
-use crate::reference::key_display_name;
 use crate::text::Lang;
+use crate::wire::reference::key_display_name;
 use kubeloupe_core::analyse::internal::{Caveat, Concern};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::internal::RetentionReason;

@@ -4,10 +4,10 @@
 use super::outages::describe_outages;
 use super::report::{ForecastReport, ObjectReport, Report, object_reports, policy_report};
 use super::summary::{Summary, assumptions, warnings};
-use crate::json::serialize_sorted_map;
-use crate::json::to_json;
-use crate::skipped_input::SkippedInput;
 use crate::text::Lang;
+use crate::text::skipped_input::SkippedInput;
+use crate::wire::json::serialize_sorted_map;
+use crate::wire::json::to_json;
 use kubeloupe_core::analyse::internal::{Impact, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Object;

@@ -3,10 +3,10 @@
 
 use super::acceptance::{acceptance, is_accepted};
 use super::summary::abbreviated_list;
-use crate::cleanup::{Cleanup, cleanup_of};
-use crate::reference::key_display_name;
+use crate::forecast::cleanup::{Cleanup, cleanup_of};
 use crate::text::Lang;
-use crate::version_choice::older_minor_note;
+use crate::versions::version_choice::older_minor_note;
+use crate::wire::reference::key_display_name;
 use kubeloupe_core::analyse::drains::DrainResult;
 use kubeloupe_core::analyse::internal::AdmissionRisk;
 use kubeloupe_core::analyse::internal::{Impact, ObjectOutcome};

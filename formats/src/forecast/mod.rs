@@ -2,10 +2,12 @@
 
 mod acceptance;
 mod analysis;
+pub(crate) mod cleanup;
 mod drains;
 mod dry_run;
 mod dump_command;
 pub(crate) mod escape;
+pub(crate) mod finalizer;
 mod forecaster;
 mod gitops;
 mod impact_report;
@@ -14,6 +16,8 @@ mod limits;
 mod manifest;
 mod operators;
 mod outages;
+#[doc(hidden)]
+pub mod provenance;
 mod render;
 mod report;
 mod selection;
@@ -56,5 +60,5 @@ pub mod internal {
         Summary, Totals, assumptions, external_data_headline, headline, is_ephemeral, warnings,
     };
     pub use super::verdict::{HarmVerdict, explain_verdict, verdict_label};
-    pub use crate::selector::Selector;
+    pub use crate::input::selector::Selector;
 }

@@ -1,7 +1,7 @@
 //! Finds the operators that are deleted together with the objects that they must finalize.
 
-use crate::finalizer::known_finalizer;
-use crate::reference::object_display_name;
+use crate::forecast::finalizer::known_finalizer;
+use crate::wire::reference::object_display_name;
 use kubeloupe_core::analyse::internal::{Caveat, Impact, ObjectOutcome};
 use kubeloupe_core::controllers::internal::is_operator_finalizer;
 use kubeloupe_core::controllers::internal::kinds::{DAEMON_SET, DEPLOYMENT, STATEFUL_SET};

@@ -1,8 +1,8 @@
 //! Reports what stops working after a deletion.
 
 use super::services::{Section, describe_services, section};
-use crate::reference::key_display_name;
 use crate::text::Lang;
+use crate::wire::reference::key_display_name;
 use kubeloupe_core::analyse::internal::{Impact, Outage};
 use kubeloupe_core::object::ObjectKey;
 use kubeloupe_core::{Map, Set};

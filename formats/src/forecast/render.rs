@@ -10,9 +10,9 @@ use super::tree::{Row, format_rounded_time, tree_rows};
 use super::verdict::{HarmVerdict, explain_verdict, verdict_label};
 use crate::dump::Note;
 use crate::dump::note::NotListed;
-use crate::reference::object_display_name;
-use crate::skipped_input::SkippedInput;
+use crate::text::skipped_input::SkippedInput;
 use crate::text::{Lang, describe_notes};
+use crate::wire::reference::object_display_name;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::internal::{Impact, ObjectOutcome};
 use kubeloupe_core::apiserver::Cluster;
@@ -176,7 +176,7 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
 }
 
 /// Appends to a text or Markdown report the notes about input that was skipped. Forbidden resources are omitted,
-/// because [`Provenance`](crate::provenance::Provenance) reports them.
+/// because [`Provenance`](crate::forecast::provenance::Provenance) reports them.
 pub fn with_skipped_input(
     report: String,
     notes: &[Note],

@@ -1,12 +1,12 @@
 //! The JSON report of a forecast.
 
 use crate::dump::Note;
-use crate::json::serialize_sorted_map;
-use crate::json::to_json;
-use crate::reference::{identity_display_name, object_display_name};
-use crate::skipped_input::SkippedInput;
+use crate::text::skipped_input::SkippedInput;
 use crate::text::{Lang, assumption, blocker_text, describe_note, explanation};
 use crate::versions::overridden_switches;
+use crate::wire::json::serialize_sorted_map;
+use crate::wire::json::to_json;
+use crate::wire::reference::{identity_display_name, object_display_name};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::internal::{ExplanationStep, Forecast, ObjectOutcome, Verdict, WaitsFor};

@@ -14,10 +14,10 @@ use super::outages::{
 };
 use super::services::{Section, ServiceReport, describe_services, has_interruption, service_reports};
 use super::verdict::HarmVerdict;
-use crate::cleanup::{Cleanup, finalizer_cleanups};
-use crate::reference::{identity_display_name, key_display_name, object_display_name};
+use crate::forecast::cleanup::{Cleanup, finalizer_cleanups};
 use crate::text::surprise::describe_abandoned_storage;
 use crate::text::{Lang, assumption};
+use crate::wire::reference::{identity_display_name, key_display_name, object_display_name};
 use kubeloupe_core::analyse::internal::{Assumption, Caveat, Concern, Impact, ObjectOutcome, Verdict};
 use kubeloupe_core::controllers::internal::kinds::CLAIM;
 use kubeloupe_core::object::ObjectKey;

@@ -2,8 +2,8 @@
 
 use super::report::describe_blockers;
 use super::summary::abbreviated_list;
-use crate::reference::{identity_display_name, object_display_name};
 use crate::text::{Lang, explanation, object_outcome_text};
+use crate::wire::reference::{identity_display_name, object_display_name};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::internal::{Impact, ObjectOutcome, Reason, Verdict};
 use kubeloupe_core::apiserver::Cluster;

@@ -4,7 +4,7 @@ use super::target::Target;
 use super::{Forecaster, Selection, SelectionError, kinds_named};
 use crate::dump::Note;
 use crate::dump::note::NotListed;
-use crate::reference::qualified_name;
+use crate::wire::reference::qualified_name;
 use kubeloupe_core::analyse::internal::{Caveat, Concern};
 use kubeloupe_core::object::KindId;
 

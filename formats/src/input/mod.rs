@@ -21,6 +21,7 @@ mod pasted;
 mod prune;
 mod scalar;
 mod seed;
+pub(crate) mod selector;
 pub(crate) mod source;
 mod stream;
 mod tar;

@@ -1,9 +1,9 @@
 //! Readers ([`Seed`]s) for scalar values.
 
 use super::{Context, ReadError, Seed, SerdeAdapter, Token};
-use crate::epoch::parse_timestamp;
 use crate::error::{Expected, Problem};
 use crate::limits::Limit;
+use crate::wire::epoch::parse_timestamp;
 use kubeloupe_core::object::Name;
 use serde::de::{Deserializer, Error};
 use std::fmt;

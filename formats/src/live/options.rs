@@ -1,6 +1,6 @@
-use crate::epoch::Epoch;
 use crate::limits::Limits;
 use crate::live::address::{Base, Namespace};
+use crate::wire::epoch::Epoch;
 
 /// Options for reading a live cluster.
 #[derive(Clone, Debug, Default)]

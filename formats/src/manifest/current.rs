@@ -2,7 +2,7 @@
 
 use super::diff::{at, items, set};
 use super::stored::stored_json;
-use crate::epoch::Epoch;
+use crate::wire::epoch::Epoch;
 use crate::wire::{conditions, core_json, selector};
 use kubeloupe_core::controllers::internal::kinds::REPLICA_SET;
 use kubeloupe_core::controllers::workloads::controller_of;

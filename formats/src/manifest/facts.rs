@@ -6,7 +6,7 @@
 use super::current::{CONTAINER_LISTS, pod_template};
 use super::diff::{at, items, merge_patch};
 use super::patch::apply_patch;
-use crate::epoch::Epoch;
+use crate::wire::epoch::Epoch;
 use crate::wire::{
     HashedTemplate, MINOR_KEY, WireError, WorkloadReader, is_workload_annotation, read_deployment, read_pod,
     read_replica_set, to_hashable_value, with_deployment_defaults, without_hash_label, workload_facts,

@@ -2,7 +2,7 @@
 
 use super::diff::items;
 use super::schema::{Struct, is_later, structs};
-use crate::imported::Defect;
+use crate::error::imported::Defect;
 use crate::text::label_error;
 use base64::DecodeError;
 use base64::prelude::{BASE64_STANDARD, Engine};

@@ -6,10 +6,10 @@ use super::without_defaults;
 use crate::dump::{
     Accumulator, Draft, DraftFacts, NameGenerator, draft_to_object, intern_draft_fields, read_listed_file,
 };
-use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
 use crate::input::{Context, Source};
 use crate::limits::Limits;
+use crate::wire::epoch::Epoch;
 use crate::wire::{core_json, object_json};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::internal::{Contents, merge_fields};

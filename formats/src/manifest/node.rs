@@ -1,7 +1,7 @@
 //! What a kubelet adds to the Node that it registers (upstream: `initialNode` in `pkg/kubelet`).
 
 use super::{initial, omit_empty};
-use crate::epoch::Epoch;
+use crate::wire::epoch::Epoch;
 use kubeloupe_core::controllers::node_lifecycle::ZoneKey;
 use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_core::object::{Name, Object};

@@ -4,7 +4,7 @@ pub use super::coverage::{Lookup, uncovered_fields};
 pub use super::faults::{FaultKind, FieldFault, field_faults};
 use crate::catalogue::Lang;
 use crate::error::WarningKind;
-use crate::imported::is_assumed;
+use crate::error::imported::is_assumed;
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::sim::Config;
 use serde_json::Value;

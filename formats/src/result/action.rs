@@ -1,7 +1,7 @@
 //! Describes the action of a trace step in one line. These descriptions are not translated.
 
-use crate::reference::ObjectRef;
 use crate::text::{describe_command, describe_request, zone_name};
+use crate::wire::reference::ObjectRef;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::node_lifecycle::{NodeAction, NodeChoice, NodeFault, ZoneOrder};
 use kubeloupe_core::object::Name;

@@ -1,6 +1,6 @@
-use crate::json::to_json;
-use crate::reference::identity_display_name;
 use crate::wire;
+use crate::wire::json::to_json;
+use crate::wire::reference::identity_display_name;
 use kubeloupe_core::apiserver::{Cluster, DeleteOptions, Verb};
 use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, Time};

@@ -1,6 +1,6 @@
-use crate::json::to_json;
-use crate::reference::identity_display_name;
 use crate::text::{event_message, workload_event, workload_key};
+use crate::wire::json::to_json;
+use crate::wire::reference::identity_display_name;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::workloads::{WorkloadEffect, WorkloadEffectKind, WorkloadEvent};
 use kubeloupe_core::object::Time;

@@ -1,5 +1,5 @@
 use super::nodes::zone_text;
-use crate::json::to_json;
+use crate::wire::json::to_json;
 use kubeloupe_core::controllers::node_lifecycle::Nodes;
 use kubeloupe_core::object::Names;
 use kubeloupe_core::sim::World;

@@ -17,7 +17,7 @@ mod step;
 pub mod unfinished;
 mod unfinished_text;
 
-pub use crate::skipped_input::SkippedInput;
+pub use crate::text::skipped_input::SkippedInput;
 pub use action::choice_subject;
 pub use call::{CallResult, Preconditions, actor_id};
 pub use event::EventResult;

@@ -1,4 +1,4 @@
-use crate::condition::message;
+use crate::wire::condition::message;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Facts, Name, NamespacePhase, Object, Time};

@@ -1,9 +1,9 @@
 //! The steps of a run's summary that its list of API calls cannot tell.
 
-use crate::reference::{identity_display_name, object_display_name};
 use crate::text::Lang;
 use crate::text::surprise::{KeptDeadline, describe_abandoned_storage, volume_with_abandoned_storage};
 use crate::title::{ActionLog, PendingTitle};
+use crate::wire::reference::{identity_display_name, object_display_name};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::object::{Name, Time};

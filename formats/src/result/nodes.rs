@@ -1,7 +1,7 @@
 //! The changes to nodes and zones during a scenario.
 
-use crate::json::parse_decimal;
 use crate::text::taint_text;
+use crate::wire::json::parse_decimal;
 use kubeloupe_core::apiserver::{Change, Cluster};
 use kubeloupe_core::controllers::node_lifecycle::{NodeEffect, Rate, ZoneKey, ZoneState};
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, Names, NodeFacts, Object, Time};

@@ -1,7 +1,7 @@
 //! The owner references that a run adds to existing objects, or removes from them.
 
 use super::call::actor_id;
-use crate::reference::{identity_display_name, object_display_name};
+use crate::wire::reference::{identity_display_name, object_display_name};
 use kubeloupe_core::apiserver::{Change, Cluster};
 use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::Time;

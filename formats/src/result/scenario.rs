@@ -4,13 +4,13 @@ use super::{
     RejectionResult, StepResult, ZoneResult,
 };
 use crate::forecast::forecast_report;
-use crate::json::serialize_sorted_map;
-use crate::json::to_json;
 use crate::scenario::Scenario;
-use crate::skipped_input::SkippedInput;
+use crate::text::skipped_input::SkippedInput;
 use crate::text::{Lang, describe_note};
 use crate::versions::overridden_switches;
 use crate::wire;
+use crate::wire::json::serialize_sorted_map;
+use crate::wire::json::to_json;
 use kubeloupe_core::analyse::internal::{Forecast, Observer};
 use kubeloupe_core::sim::World;
 use serde::Serialize;

@@ -8,8 +8,8 @@ use super::fields::{
     read_with_parser,
 };
 use crate::error::Expected;
+use crate::input::selector::Selector;
 use crate::input::{ReadError, Seed, Token};
-use crate::selector::Selector;
 use kubeloupe_core::hash::internal::Quantity;
 use kubeloupe_core::object::{Duration, Name};
 use kubeloupe_core::sim::Command;

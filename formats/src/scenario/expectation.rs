@@ -6,7 +6,7 @@ use super::parse_duration;
 use crate::error::{Expected, Problem, Vocabulary};
 use crate::input::{ReadError, Seed, SeqReader, Token};
 use crate::limits::Limit;
-use crate::reference::ObjectRef;
+use crate::wire::reference::ObjectRef;
 use kubeloupe_core::analyse::internal::{ObjectOutcome, WaitsFor};
 use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, Names, Time};

@@ -4,7 +4,7 @@ use super::derive::{Record, readers, wrong_type};
 use super::fields::{GoDuration, OptionalBool, Scalar, invalid_value, read_bounded_integer, read_integer};
 use crate::error::{Expected, Vocabulary};
 use crate::input::{ReadError, Seed, Token};
-use crate::json::parse_decimal;
+use crate::wire::json::parse_decimal;
 use kubeloupe_core::controllers::node_lifecycle::Rate;
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::Config;

@@ -2,10 +2,10 @@
 
 use super::derive::{Record, check_limit, read_record, readers};
 use super::fields::{OptionalBool, read_bounded_integer, read_integer};
-use crate::epoch::Epoch;
 use crate::input::ReadError;
 use crate::limits::Limit;
 use crate::snapshot::nodes::{default_tolerations, ready_node_facts, ready_pod_facts};
+use crate::wire::epoch::Epoch;
 use crate::wire::workload_facts;
 use kubeloupe_core::object::{Facts, Kinds, List, Name, Names, Object, ObjectMeta, OwnerReference, Time};
 use serde::{Deserialize, Serialize};

@@ -1,9 +1,9 @@
 //! Reads one initial object into a cluster that exists already.
 
 use super::resolve::{drop_node_facts, trim_full_json};
-use crate::epoch::Epoch;
 use crate::error::LoadError;
 use crate::manifest;
+use crate::wire::epoch::Epoch;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::Config;

@@ -40,13 +40,13 @@ pub use crate::result::{CallResult, EventResult, ExpectationResult, ObjectResult
 pub(crate) use expectation::ExpectedWait;
 
 use crate::dump::Note;
-use crate::epoch::Epoch;
 use crate::error::LoadError;
 use crate::input::Source;
 use crate::limits::Limits;
 use crate::manifest::new_world;
 use crate::snapshot::{self, Snapshot};
-use crate::version_choice::VersionChoice;
+use crate::versions::version_choice::VersionChoice;
+use crate::wire::epoch::Epoch;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, Time};

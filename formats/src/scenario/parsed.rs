@@ -16,7 +16,7 @@ use crate::dump::are_manifests;
 use crate::error::{Expected, LoadError, Place, Problem};
 use crate::input::{Context, MapReader, ReadError, Seed, Source, Token, source_error};
 use crate::limits::{Limit, Limits};
-use crate::version_choice::VersionChoice;
+use crate::versions::version_choice::VersionChoice;
 use kubeloupe_core::object::Names;
 use serde::de::{Deserialize, DeserializeSeed, Deserializer};
 use serde_json::{Map, Value};

@@ -18,7 +18,7 @@ use super::{Start, Until};
 use crate::error::{Expected, Vocabulary};
 use crate::input::{ReadError, Seed, Token};
 use crate::limits::Limit;
-use crate::version_choice::{parse_gate, parse_supported_minor, parse_switch};
+use crate::versions::version_choice::{parse_gate, parse_supported_minor, parse_switch};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_core::sim::Schedule;

@@ -2,7 +2,7 @@
 
 use super::view::{array_items, manifest_fields, str_or_empty};
 use super::workloads::workload_reader;
-use crate::epoch::{Epoch, parse_timestamp};
+use crate::wire::epoch::{Epoch, parse_timestamp};
 use crate::wire::read_pod;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{

@@ -5,7 +5,7 @@
 //! current ReplicaSet, and the hasher's state is recovered from that ReplicaSet's `pod-template-hash`.
 
 use super::view::{FIELD_PARSING_COST, array_items, manifest_fields};
-use crate::epoch::Epoch;
+use crate::wire::epoch::Epoch;
 use crate::wire::{
     HashedTemplate, TemplateHasher, WorkloadReader, is_workload_annotation, read_deployment, read_pod,
     read_replica_set, with_deployment_defaults,

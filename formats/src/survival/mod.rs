@@ -22,7 +22,7 @@ pub use unstarted::{describe_pending_pod, describe_unstarted, find_unstarted};
 pub use wait::Wait;
 
 use crate::dump::Note;
-use crate::reference::ObjectRef;
+use crate::wire::reference::ObjectRef;
 use census::{Members, WorkloadId};
 use kubeloupe_core::controllers::node_lifecycle::NodeEffect;
 use kubeloupe_core::controllers::node_lifecycle::ZoneState;

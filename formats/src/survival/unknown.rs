@@ -2,9 +2,9 @@
 
 use super::census::{self, Members, SIMULATED_KINDS};
 use crate::dump::Note;
-use crate::imported::{Defect, ImportNote};
-use crate::reference::ObjectRef;
+use crate::error::imported::{Defect, ImportNote};
 use crate::text::Lang;
+use crate::wire::reference::ObjectRef;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::internal::{ADD_ON_KINDS, built_in_effect};
 use kubeloupe_core::controllers::internal::ROUTE_KINDS;

@@ -4,7 +4,7 @@ use super::Cause;
 use super::census::{self, Members, node_of};
 use super::nodes::NodeStates;
 use crate::catalogue::Lang;
-use crate::reference::ObjectRef;
+use crate::wire::reference::ObjectRef;
 use kubeloupe_core::controllers::internal::is_healthy;
 use kubeloupe_core::controllers::internal::kinds::{DAEMON_SET, DEPLOYMENT, STATEFUL_SET};
 use kubeloupe_core::object::{Facts, Name, Object};

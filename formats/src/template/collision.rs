@@ -2,7 +2,7 @@
 
 use super::object::TemplateObject;
 use super::report::format_version;
-use crate::json::to_json;
+use crate::wire::json::to_json;
 use kubeloupe_core::hash::analyse::{COLLISION_ANNOTATION, CollisionSearch, SearchState};
 use kubeloupe_core::hash::internal::{IntegerFormat, Value, go_json, prepare, truncates_replica_set_names};
 use kubeloupe_core::hash::{HashError, Template, replica_set_name};

@@ -5,8 +5,8 @@ use super::lineage::owner_groups;
 use super::object::TemplateObject;
 use super::revisions::{RevisionHistory, revision_histories};
 use super::rollouts::{RolloutPreview, preview_rollouts, unmatched_manifests};
-use crate::json::to_json;
 use crate::privacy::is_filtered;
+use crate::wire::json::to_json;
 use kubeloupe_core::hash::analyse::{
     AnnotatedDump, Difference, DumpedTexts, HashSource, Origin, compare, explain, find_hash_sources,
     find_sources_with_label,
@@ -506,7 +506,7 @@ pub fn parse_minors(text: Option<&str>) -> Option<Vec<u32>> {
         None => Some(vec![DEFAULT_MINOR]),
         Some("all") => Some((OLDEST_MINOR..=NEWEST_MINOR).rev().collect()),
         Some(text) => {
-            let minor = crate::minor::parse_minor(text)?;
+            let minor = crate::dump::minor::parse_minor(text)?;
             (OLDEST_MINOR..=NEWEST_MINOR)
                 .contains(&minor)
                 .then(|| vec![minor])

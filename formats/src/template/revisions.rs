@@ -154,7 +154,8 @@ fn template_change(change: FieldChange) -> TemplateChange {
     // Parse and encode the JSON again to remove Go's escapes for `&`, `<` and `>`, which are common in commands.
     let to_json_text = |value: Value| {
         let text = go_json(&value, IntegerFormat::Exact);
-        serde_json::from_str::<serde_json::Value>(&text).map_or(text, |value| crate::json::to_json(&value))
+        serde_json::from_str::<serde_json::Value>(&text)
+            .map_or(text, |value| crate::wire::json::to_json(&value))
     };
     TemplateChange {
         field: change.field,

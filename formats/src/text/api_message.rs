@@ -3,8 +3,8 @@
 use super::validation_message::{
     label_error, label_key_errors, label_value_errors, subdomain_error, too_long_error,
 };
-use crate::json::to_json;
 use crate::wire;
+use crate::wire::json::to_json;
 use kubeloupe_core::apiserver::internal::NameForm;
 use kubeloupe_core::apiserver::{
     Cause, CauseReason, Cluster, DeleteOptions, Field, OwnerPatch, Reason, Request, Status, Verb,

@@ -2,7 +2,7 @@
 
 use super::Lang;
 use super::part::{join, object_part};
-use crate::condition;
+use crate::wire::condition;
 use kubeloupe_core::analyse::diagnosis::{Blocker, Edit, Finding, Link, Outcome, Problem, ReferenceFault};
 use kubeloupe_core::analyse::internal::Reason;
 use kubeloupe_core::apiserver::{Cause, CauseReason, Cluster};
@@ -304,7 +304,7 @@ fn kind_text(cluster: &Cluster, api_version: Name, kind: Name) -> String {
 fn identity_list(identities: &[Identity], cluster: &Cluster, lang: Lang) -> String {
     let texts: Vec<String> = identities
         .iter()
-        .map(|identity| crate::reference::identity_display_name(cluster, identity))
+        .map(|identity| crate::wire::reference::identity_display_name(cluster, identity))
         .collect();
     join_truncated(&texts, lang.comma(), lang)
 }

@@ -1,6 +1,6 @@
 //! Reproduces the messages of the Events that controllers record.
 
-use crate::epoch::Epoch;
+use crate::wire::epoch::Epoch;
 use crate::wire::workload_message::{MessageContext, sync_error_message};
 use kubeloupe_core::controllers::workloads::WorkloadEvent;
 use kubeloupe_core::controllers::workloads::deployment::DeploymentEvent;

@@ -1,7 +1,7 @@
 //! Sentences about what keeps a pod on a node that is drained.
 
 use super::Lang;
-use crate::reference::key_display_name;
+use crate::wire::reference::key_display_name;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::eviction::{Budget, Hold, PodFilter};
 use kubeloupe_core::object::ObjectKey;

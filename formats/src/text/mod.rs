@@ -13,6 +13,7 @@ mod note;
 mod part;
 mod request;
 mod rule;
+pub(crate) mod skipped_input;
 #[doc(hidden)]
 pub mod surprise;
 mod switch;

@@ -3,7 +3,7 @@
 use super::effect::Formatter;
 use super::event_message::workload_event;
 use super::part::{Part, identifier, join_parts, object_part, parts, text};
-use crate::epoch::Epoch;
+use crate::wire::epoch::Epoch;
 use crate::wire::workload_message::{MessageContext, sync_error_message};
 use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::controllers::workloads::{

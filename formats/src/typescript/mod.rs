@@ -4,7 +4,8 @@
 
 mod module;
 
-use crate::{diagnosis, forecast, provenance, result, template};
+use crate::forecast::provenance;
+use crate::{diagnosis, forecast, result, template};
 use kubeloupe_core::controllers::ControllerSet;
 use ts_rs::TypeVisitor;
 

@@ -1,14 +1,15 @@
 //! Reports the differences between Kubernetes minor versions, as JSON or text. Each difference is a [`Switch`].
 
 mod table;
+pub(crate) mod version_choice;
 
 pub use crate::dump::inference::InferredVersion;
-pub use crate::minor::parse_minor;
-pub use crate::version_choice::VersionChoice;
+pub use crate::dump::minor::parse_minor;
+pub use crate::versions::version_choice::VersionChoice;
 pub use table::{changes_text, table_text};
 
-use crate::json::to_json;
 use crate::text::{Lang, describe_switch};
+use crate::wire::json::to_json;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::versions::Switch;
 use kubeloupe_core::versions::internal::{

@@ -2,7 +2,7 @@
 
 use super::{SwitchReport, is_on_in_version, release_candidate_note, switch_rows};
 use crate::text::{Lang, describe_note};
-use crate::version_choice::older_minor_note;
+use crate::versions::version_choice::older_minor_note;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::versions::SUPPORTED_MINORS;
 use kubeloupe_core::versions::internal::{COMPARED_MINORS, EnabledVersions};

@@ -2,14 +2,18 @@
 //! of real clusters use (see `docs/recordings.md`).
 
 mod body;
+pub mod condition;
 mod create;
 mod enum_strings;
+pub(crate) mod epoch;
 mod error;
+pub(crate) mod json;
 mod json_field;
 mod metadata;
 pub(crate) mod number;
 mod object_json;
 mod patch;
+pub mod reference;
 mod request;
 mod revision_history;
 mod status;

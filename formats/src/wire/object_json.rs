@@ -1,7 +1,7 @@
 //! Serializes simulated objects so that they can be read back as a dump or a scenario.
 
 use super::metadata;
-use crate::epoch::Epoch;
+use crate::wire::epoch::Epoch;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Facts, Kind, KindSource, Name, NamespacePhase, Object, PodPhase, Scope, Time};
 use serde_json::{Value, json};
@@ -74,7 +74,7 @@ pub(crate) fn core_json(
                     "type": names.text(condition.kind),
                     "status": names.text(condition.status),
                     "reason": names.text(condition.reason),
-                    "message": crate::condition::message(names, namespace_name, condition),
+                    "message": crate::wire::condition::message(names, namespace_name, condition),
                 });
                 if let Some(time) = condition.last_transition {
                     output["lastTransitionTime"] = timestamp(time);

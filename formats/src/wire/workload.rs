@@ -10,7 +10,7 @@ use super::template::{
 };
 use super::tolerations::read_tolerations;
 use super::{WireError, WireProblem};
-use crate::epoch::Epoch;
+use crate::wire::epoch::Epoch;
 use crate::wire::workload_message::condition_message;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::internal::Contents;
@@ -203,7 +203,7 @@ fn read_time(epoch: Epoch, field: &JsonField<'_>) -> Result<Option<Time>, WireEr
     let Some(text) = field.text()? else {
         return Ok(None);
     };
-    match crate::epoch::parse_timestamp(text) {
+    match crate::wire::epoch::parse_timestamp(text) {
         Ok(unix_ns) => Ok(unix_ns.map(|unix_ns| epoch.time(unix_ns))),
         Err(_) => Err(field.error(WireProblem::Expected("a time"))),
     }

@@ -1,6 +1,6 @@
 //! Upstream's messages in the conditions, Events and logs of the workload controllers. They are never translated.
 
-use crate::epoch::Epoch;
+use crate::wire::epoch::Epoch;
 use kubeloupe_core::apiserver::{Cluster, Reason};
 use kubeloupe_core::controllers::workloads::{ApiError, CannotAdopt, SyncError};
 use kubeloupe_core::object::internal::{Message, Subject};

@@ -11,7 +11,8 @@ use kubeloupe_core::object::{
 };
 use kubeloupe_core::sim::internal::{Effects, NamespaceDecision};
 use kubeloupe_core::sim::{Actor, Config, Decision, Effect, QueueName, QueueReason, WorkerId};
-use kubeloupe_formats::{condition, wire};
+use kubeloupe_formats::wire;
+use kubeloupe_formats::wire::condition;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -2,10 +2,11 @@
 
 use js_sys::{Array, Error, Function, JSON, Uint8Array};
 use kubeloupe_engine::figure::{FigureError, FrameFile, Story};
+use kubeloupe_engine::lenses::Lens;
 use kubeloupe_engine::lesson::{
     Exercise, Layout, Layouts, LessonError, Script, inline_files, is_lesson, publish, scenario_warnings,
 };
-use kubeloupe_engine::{lens::Lens, scenario_file::ScenarioFile};
+use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::privacy::{Disclosure, Filter};
 use kubeloupe_formats::scenario::application::describe_lacks;

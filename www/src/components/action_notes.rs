@@ -7,7 +7,7 @@ use crate::store::{use_document, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_engine::document::SkippedAction;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::imported::ImportNote;
+use kubeloupe_formats::error::imported::ImportNote;
 use kubeloupe_formats::survival::describe_unstarted;
 use std::rc::Rc;
 use yew::prelude::*;

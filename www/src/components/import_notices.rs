@@ -6,7 +6,7 @@ use crate::store::{Stores, use_cluster, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_engine::document::ChangeName;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::imported::{ImportNote, Subject};
+use kubeloupe_formats::error::imported::{ImportNote, Subject};
 use yew::prelude::*;
 
 /// The line has room for no more names than this.

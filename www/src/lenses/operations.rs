@@ -5,7 +5,7 @@ use crate::ui::{OperationRow, StepTarget};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::{Action, Effect, Item, QueueName, Watcher};
-use kubeloupe_engine::events::describe_queue_reason;
+use kubeloupe_engine::lenses::events::describe_queue_reason;
 use kubeloupe_engine::{Recorder, Run};
 use kubeloupe_formats::text::Lang;
 use std::ops::RangeInclusive;

@@ -7,8 +7,8 @@ use super::{
 use crate::document::ChangeName;
 use kubeloupe_core::controllers::internal::kinds::CLAIM;
 use kubeloupe_core::object::{Facts, Name, ObjectKey, PodPhase};
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::wire::object_json;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use serde_json::{Value, json};
 use std::sync::Arc;
 

@@ -1,8 +1,8 @@
 //! Makes the events of scripted requests name their actors.
 
 use super::{Cast, SentRequest, Wording};
-use crate::events::KeyEvent;
-use crate::events::{describe_refusal, join_sentences};
+use crate::lenses::events::KeyEvent;
+use crate::lenses::events::{describe_refusal, join_sentences};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::title::ActionTitle;
 

@@ -11,13 +11,13 @@ pub(super) use panel::{PanelMetrics, Panels};
 
 use super::FigureError;
 use super::painter::FinishedRun;
-use crate::events::is_drain_step;
+use crate::lenses::events::is_drain_step;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::{Facts, Object, Time};
 use kubeloupe_core::sim::{Actor, Effect, World};
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::title::ActionTitle;
+use kubeloupe_formats::wire::reference::ObjectRef;
 
 /// An author's text in each language, in the order of [`Lang::ALL`](kubeloupe_formats::text::Lang::ALL).
 pub(crate) type Wording = [String; 2];
@@ -233,7 +233,7 @@ fn outcome(world: &World, verb: &str, change: Change, object: &Object) -> (&'sta
         _ if !object.meta.is_deleting() || !["delete", "evict", "release"].contains(&verb) => {
             Default::default()
         }
-        _ => match crate::events::finalizers(object).next() {
+        _ => match crate::lenses::events::finalizers(object).next() {
             Some(finalizer) => ("held", vec![text(finalizer).to_owned()]),
             None => ("stopping", Vec::new()),
         },

@@ -2,7 +2,7 @@
 
 use super::Step;
 use super::model::Model;
-use crate::events::{Operation, describe_queue_reason, full_name, http_method, is_visible_write};
+use crate::lenses::events::{Operation, describe_queue_reason, full_name, http_method, is_visible_write};
 use crate::text::short_kind;
 use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::controllers::garbage_collector::{GraphChangeKind, Identity};

@@ -4,8 +4,8 @@
 
 use super::model::Model;
 use super::state::{Presence, Row, State};
-use crate::events::{KeyEvent, subject_of};
 use crate::figure::options::{Outage, OutageCause};
+use crate::lenses::events::{KeyEvent, subject_of};
 use kubeloupe_core::controllers::node_lifecycle::{NodeFault, ZoneKey};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
 use kubeloupe_core::sim::{Action, Fault, World};

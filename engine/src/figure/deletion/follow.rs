@@ -4,8 +4,8 @@
 use super::model::Model;
 use super::select::select;
 use super::{DeletionPicture, Overlays, Playback, Scope, TooManyObjects};
-use crate::events::{Episode, ObjectRecord};
 use crate::figure::Viewport;
+use crate::lenses::events::{Episode, ObjectRecord};
 use kubeloupe_core::object::{Name, OwnerReference};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;

@@ -32,7 +32,7 @@ pub(crate) use story::{MAX_BOXES, MAX_OBJECTS as MAX_DELETION_OBJECTS};
 pub(super) use story::{box_subjects, new_painter};
 
 use super::{Framing, Viewport};
-use crate::events::KeySteps;
+use crate::lenses::events::KeySteps;
 use crate::picture::{Clip, Drawing, Point};
 use crate::recorder::Recorder;
 use crate::run::Run;

@@ -2,9 +2,9 @@
 
 use super::actors::ActorKind;
 use super::select::is_omitted_by_default;
-use crate::events::{Episode, stored_owner};
-use crate::events::{KeySteps, ObjectRecord, finalizers};
 use crate::figure::cast::Cast;
+use crate::lenses::events::{Episode, stored_owner};
+use crate::lenses::events::{KeySteps, ObjectRecord, finalizers};
 use crate::picture::symbols::finalizer_width;
 use crate::picture::text_width;
 use crate::text::short_uid;
@@ -15,7 +15,7 @@ use kubeloupe_core::controllers::internal::kinds::{
 use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, StrategyKind};
 use kubeloupe_core::sim::World;
-use kubeloupe_formats::reference::ObjectRef;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use tiny_sort::stable::sort_by_key;
 
 /// The width of a countdown or a status at a font size of 1.

@@ -7,7 +7,7 @@ use super::activity::{Activity, Attempt, Request};
 use super::draw::Scene;
 use super::model::Model;
 use super::state::State;
-use crate::events::Operation;
+use crate::lenses::events::Operation;
 use crate::picture::{Clip, Transition};
 use kubeloupe_core::object::{Duration, Time};
 

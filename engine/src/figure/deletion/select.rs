@@ -2,7 +2,7 @@
 
 use super::Scope;
 use super::model::{Model, Preview};
-use crate::events::ObjectRecord;
+use crate::lenses::events::ObjectRecord;
 use kubeloupe_core::controllers::internal::kinds::{API_SERVICE, CLAIM, NAMESPACE, NODE, POD, VOLUME};
 use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;

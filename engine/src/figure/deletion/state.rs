@@ -6,7 +6,7 @@ use super::actors::{ActorStates, Rollout};
 use super::memory::Memory;
 use super::model::{Entity, Model, Relation, desired_replicas, is_scalable};
 use super::select::is_unavailable_api;
-use crate::events::{EdgeState, KeySteps, finalizers, workload_status};
+use crate::lenses::events::{EdgeState, KeySteps, finalizers, workload_status};
 use crate::picture::Tone;
 use crate::picture::symbols::PodSymbol;
 use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, Time};

@@ -10,19 +10,19 @@ use super::layout::CollectorParts;
 use super::model::{Model, Relation, row_width_em};
 use super::state::{Row, State, TAINT_PREFIX, condition_text};
 use super::{Overlays, Scope, SharedLayout, Step, memory, motion, select, symptoms};
-use crate::events::KeyEvent;
 use crate::figure::cast::Cast;
 use crate::figure::painter::{FinishedRun, Painter};
 use crate::figure::pins::PinnedField;
 use crate::figure::{Appearance, FigureError, LinkRelation, StoryOptions, Viewport};
-use crate::lens::Lens;
-use crate::nodes::NodeEvents;
+use crate::lenses::Lens;
+use crate::lenses::events::KeyEvent;
+use crate::lenses::nodes::NodeEvents;
 use crate::picture::symbols::BOLD_WIDTH_FACTOR;
 use crate::picture::{Clip, Drawing, text_width};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::Time;
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
@@ -335,7 +335,7 @@ fn add_node_events(finished_run: &mut FinishedRun<'_>) -> Result<(), FigureError
     let node_events: Vec<KeyEvent> = node_recorder
         .timeline
         .events()
-        .filter(|event| crate::events::SHARED_NODE_NAMES.contains(&event.name))
+        .filter(|event| crate::lenses::events::SHARED_NODE_NAMES.contains(&event.name))
         .collect();
     merge_events(finished_run.events, node_events);
     Ok(())

@@ -2,7 +2,7 @@
 
 use super::model::{Model, Relation};
 use super::state::{ObjectState, Presence, State};
-use crate::events::AffectedObjects;
+use crate::lenses::events::AffectedObjects;
 
 impl Model {
     /// Sets the `predecessor` of each entity that has the name, the owners and the node of a deleted one. An owner stays

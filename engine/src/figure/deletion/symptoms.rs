@@ -4,7 +4,7 @@ use super::activity::Activity;
 use super::details::phase_name;
 use super::model::Model;
 use super::state::{Presence, Row, State};
-use crate::events::EdgeState;
+use crate::lenses::events::EdgeState;
 use crate::picture::Tone;
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::{Actor, World};

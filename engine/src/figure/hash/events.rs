@@ -3,7 +3,7 @@
 use super::HashPipeline;
 use super::pipeline::images;
 use super::steps::Progress;
-use crate::events::{KeyEvent, subject_of};
+use crate::lenses::events::{KeyEvent, subject_of};
 use crate::picture::symbols::PodSymbol;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::{Change, Verb};

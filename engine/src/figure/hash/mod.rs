@@ -13,7 +13,7 @@ pub use pipeline::HashPipeline;
 
 use super::FigureError;
 use super::painter::{FinishedRun, Painter};
-use crate::lens::Lens;
+use crate::lenses::Lens;
 use events::{HashEvents, KnownTemplate};
 use kubeloupe_core::hash::Template;
 use kubeloupe_core::hash::internal::{form_of, prepare};

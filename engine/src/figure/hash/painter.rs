@@ -4,9 +4,9 @@ use super::events::Frame;
 use super::layout::Layout;
 use super::replica_sets::draw_replica_sets;
 use super::steps::{NAME_KEY, Progress, draw_steps};
-use crate::events::KeyEvent;
 use crate::figure::Viewport;
 use crate::figure::painter::Painter;
+use crate::lenses::events::KeyEvent;
 use crate::picture::symbols::{ObjectSymbol, Pill, REQUEST, centred_line};
 use crate::picture::{Clip, Drawing, Ink, Pen, Point, Rect, Tone, Transition, fit, text_width};
 use crate::text::format_time;
@@ -140,7 +140,7 @@ impl Painter for HashPainter {
 mod tests {
     use crate::examples::Example;
     use crate::figure::{Story, Viewport};
-    use crate::lens::Lens;
+    use crate::lenses::Lens;
     use crate::picture::{Clip, Rect, Shape};
     use kubeloupe_formats::text::Lang;
 

@@ -3,8 +3,8 @@
 
 use super::gate::draw_gate;
 use super::scene::Scene;
-use crate::nodes::NodeHistory;
-use crate::nodes::evictions::BudgetSample;
+use crate::lenses::nodes::NodeHistory;
+use crate::lenses::nodes::evictions::BudgetSample;
 use crate::picture::symbols::{BAD, BOLD_WIDTH_FACTOR, GOOD, PodSymbol, draw_bar};
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke, text_width};
 use kubeloupe_core::object::ObjectKey;

@@ -1,8 +1,8 @@
 //! Draws `kubectl drain`: its requests, their answers, and the time until it tries again.
 
 use super::scene::Scene;
-use crate::events::end_id;
-use crate::nodes::evictions::{DrainSample, DrainTarget};
+use crate::lenses::events::end_id;
+use crate::lenses::nodes::evictions::{DrainSample, DrainTarget};
 use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, Check, Glyph, Mark, REQUEST, darken, draw_actor_title, draw_circle,
 };

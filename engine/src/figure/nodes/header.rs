@@ -2,7 +2,7 @@
 //! the API server, that cache and the circuit breaker that pauses health checks.
 
 use super::scene::Scene;
-use crate::nodes::NodeHistory;
+use crate::lenses::nodes::NodeHistory;
 use crate::picture::symbols::{BAD, GOOD, Glyph, NEUTRAL, PAUSED, draw_arrow};
 use crate::picture::{Drawing, Group, Ink, Line, Pen, Point};
 use crate::text::format_time;

@@ -6,7 +6,7 @@ use super::scene::{node_states_in_run, omits_heartbeats};
 use super::tile_layout::{Detail, TileLayout, names_workloads};
 use super::{Appearance, Viewport, header, limiter, panel, pods};
 use crate::figure::timeline::{LaneRole, WorkloadLanes};
-use crate::nodes::NodeHistory;
+use crate::lenses::nodes::NodeHistory;
 use crate::picture::{Point, Rect, Size};
 use kubeloupe_formats::text::Lang;
 

@@ -3,7 +3,7 @@
 use super::scene::{mark_colours, node_states_in_run, omits_heartbeats};
 use super::tile;
 use super::tile_layout::Detail;
-use crate::nodes::{Mark, NodeHistory};
+use crate::lenses::nodes::{Mark, NodeHistory};
 use crate::picture::symbols::{PodSymbol, draw_bar};
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, text_width};
 use kubeloupe_formats::text::Lang;

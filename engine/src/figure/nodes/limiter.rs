@@ -4,7 +4,7 @@
 use super::gate::draw_gate;
 use super::layout::Density;
 use super::scene::Scene;
-use crate::nodes::{ZoneSample, describe_rate, taint_rate};
+use crate::lenses::nodes::{ZoneSample, describe_rate, taint_rate};
 use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, GOOD, WARNING, darken, draw_actor, draw_circle, draw_well,
 };

@@ -4,9 +4,9 @@
 
 use super::ZonePicture;
 use super::scene::Frame;
-use crate::nodes::evictions::DrainSample;
-use crate::nodes::history::{Moment, layer};
-use crate::nodes::{KEY_STEP_WINDOW, NodeHistory, taint_rate};
+use crate::lenses::nodes::evictions::DrainSample;
+use crate::lenses::nodes::history::{Moment, layer};
+use crate::lenses::nodes::{KEY_STEP_WINDOW, NodeHistory, taint_rate};
 use crate::picture::{Clip, Drawing, Transition};
 use kubeloupe_core::object::{Duration, Time};
 

@@ -2,9 +2,9 @@
 
 use super::drain;
 use super::scene::Scene;
-use crate::nodes::evictions::NodeMemory;
-use crate::nodes::pod_changes::PodChange;
-use crate::nodes::{NodeHistory, format_bytes};
+use crate::lenses::nodes::evictions::NodeMemory;
+use crate::lenses::nodes::pod_changes::PodChange;
+use crate::lenses::nodes::{NodeHistory, format_bytes};
 use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, GOOD, Glyph, darken, draw_actor, draw_actor_title, draw_bar,
 };

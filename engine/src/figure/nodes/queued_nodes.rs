@@ -3,7 +3,7 @@
 use super::limiter::{Geometry, is_passing};
 use super::scene::Scene;
 use super::{tile, zone};
-use crate::nodes::{Mark, NodeStateFlags};
+use crate::lenses::nodes::{Mark, NodeStateFlags};
 use crate::picture::symbols::{BAD, NodeSymbol, WARNING, darken};
 use crate::picture::{Drawing, Ink, Pen, Rect, fit, text_width};
 

@@ -2,9 +2,9 @@
 
 use super::layout::Layout;
 use crate::figure::pins::PinnedField;
-use crate::nodes::evictions::EvictionSample;
-use crate::nodes::history::Moment;
-use crate::nodes::{Mark, NodeHistory, ZoneSample, round_to_seconds};
+use crate::lenses::nodes::evictions::EvictionSample;
+use crate::lenses::nodes::history::Moment;
+use crate::lenses::nodes::{Mark, NodeHistory, ZoneSample, round_to_seconds};
 use crate::picture::symbols::{BAD, Colours, GOOD, NEUTRAL, PAUSED, Pill, WARNING};
 use crate::picture::{Ink, Line, fit};
 use kubeloupe_core::object::Duration;

@@ -3,8 +3,8 @@
 use super::scene::{Scene, card_colours, mark_colours};
 use super::tile_layout::{Detail, PodLabels, TileLayout};
 use super::{ZoneControl, pods};
-use crate::nodes::history::PodSample;
-use crate::nodes::{Mark, NodeStateFlags, round_to_seconds};
+use crate::lenses::nodes::history::PodSample;
+use crate::lenses::nodes::{Mark, NodeStateFlags, round_to_seconds};
 use crate::picture::symbols::{BAD, Colours, NEUTRAL, NodeSymbol, WARNING, draw_bar, draw_heartbeat};
 use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, fit, text_width};
 

@@ -2,7 +2,7 @@
 
 use super::layout::Density;
 use super::scene::omits_heartbeats;
-use crate::nodes::{NodeHistory, NodeStateFlags, RosterNode};
+use crate::lenses::nodes::{NodeHistory, NodeStateFlags, RosterNode};
 use crate::picture::symbols::BOLD_WIDTH_FACTOR;
 use crate::picture::{Point, Rect, Size, fit, text_width};
 

@@ -4,7 +4,7 @@
 use super::layout::{COUNT_ROW_HEIGHT, Density};
 use super::scene::{Scene, mark_colours, node_states_in_run};
 use super::{ZoneControl, limiter, pods};
-use crate::nodes::{Mark, zone_state_label};
+use crate::lenses::nodes::{Mark, zone_state_label};
 use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, NEUTRAL, PAUSED, WARNING, draw_bar, draw_zone,
 };

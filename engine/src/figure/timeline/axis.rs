@@ -1,7 +1,7 @@
 //! Draws what crosses all lanes: the times of changes, the marks of events, and the present.
 
 use super::draw::Canvas;
-use crate::events::KeyEvent;
+use crate::lenses::events::KeyEvent;
 use crate::picture::symbols::{centred_line, draw_circle};
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, fit_phrase, text_width};
 use crate::text::format_time;

@@ -1,7 +1,7 @@
 //! Tells a lane's states and their times to a screen reader.
 
 use super::draw::Canvas;
-use crate::events::join_sentences;
+use crate::lenses::events::join_sentences;
 use crate::text::format_time;
 use kubeloupe_core::object::Time;
 

@@ -12,7 +12,7 @@ use super::addition::Addition;
 use super::painter::Painter;
 use super::pins::PinnedField;
 use super::{Story, Viewport};
-use crate::events::KeyEvent;
+use crate::lenses::events::KeyEvent;
 use crate::picture::{Clip, Drawing, Rect, Transition};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::text::Lang;

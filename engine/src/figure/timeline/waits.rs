@@ -2,7 +2,7 @@
 
 use super::draw::Canvas;
 use super::workloads::{SMALL_FONT_SIZE, WorkloadLanes};
-use crate::events::KeyEvent;
+use crate::lenses::events::KeyEvent;
 use crate::picture::symbols::{BAD, BOLD_WIDTH_FACTOR, NEUTRAL, PAUSED, centred_line};
 use crate::picture::{Drawing, Ink, Pen, fit, text_width};
 use kubeloupe_core::object::{Duration, Time};

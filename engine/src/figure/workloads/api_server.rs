@@ -1,9 +1,9 @@
 //! The API server's panel with its ReplicaSets, and the requests that travel to it.
 
 use super::canvas::Canvas;
+use crate::lenses::expectations::ReplicaSetView;
 use crate::picture::symbols::{BoxMetrics, ObjectSymbol, Pill, REFUSAL, REQUEST, centred_line, draw_server};
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, Tone, fit, text_width};
-use crate::workloads::ReplicaSetView;
 
 const BUTTON_SIZE: f64 = 28.0;
 

@@ -1,9 +1,9 @@
 //! Drawing helpers for the picture of the ReplicaSet controller's expectations, which shows one run or compares two.
 
 use super::layout::Layout;
+use crate::lenses::expectations::Scene;
 use crate::picture::symbols::{Glyph, centred_line, draw_actor_title, draw_arrow, draw_arrowhead};
 use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect, Stroke, text_width};
-use crate::workloads::Scene;
 use kubeloupe_core::object::Duration;
 use kubeloupe_formats::text::Lang;
 

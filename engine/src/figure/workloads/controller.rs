@@ -2,11 +2,11 @@
 
 use super::canvas::{Canvas, format_countdown};
 use super::work_queue;
+use crate::lenses::expectations::{Decision, SYNC_HIGHLIGHT_TIME, verdict_label};
 use crate::picture::symbols::{
     Check, Glyph, Mark, Pill, WATCH_EVENT, centred_line, darken, draw_actor, draw_actor_title, draw_well,
 };
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit_phrase, text_width};
-use crate::workloads::{Decision, SYNC_HIGHLIGHT_TIME, verdict_label};
 use kubeloupe_core::controllers::workloads::{EXPECTATIONS_TIMEOUT, ExpectationsCheck};
 use kubeloupe_core::object::Time;
 
@@ -163,7 +163,10 @@ fn draw_expectations(canvas: &mut Canvas<'_>) {
         let group = canvas.group(&format!("counter:{index}"), position.x, position.y);
         group.describe(
             "",
-            format!("{}: {text}", crate::workloads::counter_labels(lang)[index]),
+            format!(
+                "{}: {text}",
+                crate::lenses::expectations::counter_labels(lang)[index]
+            ),
         );
         group.text(
             centred_line(

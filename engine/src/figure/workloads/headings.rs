@@ -1,9 +1,9 @@
 //! The headings of compared runs, which name everything that differs between them.
 
 use super::canvas::Canvas;
+use crate::lenses::expectations::Scene;
 use crate::picture::symbols::centred_line;
 use crate::picture::{Ink, Pen, text_width};
-use crate::workloads::Scene;
 use kubeloupe_core::versions::Switch;
 use kubeloupe_formats::text::Lang;
 

@@ -15,10 +15,10 @@ mod work_queue;
 pub(super) use story::painter;
 
 use super::Viewport;
+use crate::lenses::expectations::Scene;
 use crate::picture::symbols::centred_line;
 use crate::picture::{Drawing, Ink, Pen, Rect};
 use crate::text::format_time;
-use crate::workloads::Scene;
 use canvas::Canvas;
 use headings::Headings;
 use kubeloupe_formats::text::Lang;

@@ -3,8 +3,8 @@
 //! *keyframe* of the clip, and two runs that are compared play each keyframe together.
 
 use super::ExpectationsPicture;
+use crate::lenses::expectations::{Batch, Decision, Requests, Scene};
 use crate::picture::{Clip, Transition};
-use crate::workloads::{Batch, Decision, Requests, Scene};
 use kubeloupe_core::controllers::workloads::{ControlleeExpectations, ExpectationsCheck};
 use kubeloupe_core::object::Duration;
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,9 +1,9 @@
 //! The Pods in the API server and in the cache: one column for each, or totals if the columns do not fit.
 
 use super::canvas::Canvas;
+use crate::lenses::expectations::{PodCopy, PodState, Scene, ScenePod};
 use crate::picture::symbols::{Pill, PodSymbol, centred_line, darken, draw_circle};
 use crate::picture::{Group, Ink, PathSegment, Pen, Point, Rect, Stroke, text_width};
-use crate::workloads::{PodCopy, PodState, Scene, ScenePod};
 use kubeloupe_formats::text::Lang;
 
 /// The keys of row 0 (the API server) and row 1 (the cache), in the order of [`ScenePod::copies`].

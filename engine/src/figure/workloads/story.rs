@@ -1,12 +1,12 @@
 //! Draws the expectations view in figures and lessons.
 
 use super::ExpectationsPicture;
-use crate::events::KeyEvent;
 use crate::figure::painter::{FinishedRun, Painter};
 use crate::figure::{Appearance, FigureError, Viewport};
+use crate::lenses::events::KeyEvent;
+use crate::lenses::expectations::{Recording, Scene, select_waypoints};
 use crate::picture::{Clip, Drawing};
 use crate::recorder::Recorder;
-use crate::workloads::{Recording, Scene, select_waypoints};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::QueueName;
 use kubeloupe_formats::text::Lang;

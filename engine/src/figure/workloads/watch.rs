@@ -2,10 +2,10 @@
 
 use super::canvas::{Canvas, format_countdown};
 use super::pods::{column_width, column_x};
+use crate::lenses::expectations::{PodEvent, PodState};
 use crate::picture::symbols::{Pill, REFUSAL, WATCH_EVENT, centred_line};
 use crate::picture::{Group, Ink, Pen, Point, Rect, fit};
 use crate::text::format_duration;
-use crate::workloads::{PodEvent, PodState};
 use kubeloupe_core::sim::EventLoss;
 
 /// The height of the label that represents a watch event.

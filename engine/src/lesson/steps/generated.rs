@@ -3,9 +3,9 @@
 use super::narration::Passage;
 use super::seek::moments_following;
 use super::{Resolver, StepState};
-use crate::events::KeyEvent;
 use crate::figure::{Moment, Story};
-use crate::lens::Lens;
+use crate::lenses::Lens;
+use crate::lenses::events::KeyEvent;
 use crate::lesson::cursor::Cursor;
 use crate::lesson::{LessonError, Text};
 use kubeloupe_core::object::Duration;

@@ -5,13 +5,13 @@
 
 use super::outcome;
 use super::reasons::Comparison;
-use crate::events::{KeyEvent, UnfinishedDrain, join_sentences};
 use crate::figure::Story;
-use crate::lens::Lens;
+use crate::lenses::Lens;
+use crate::lenses::events::{KeyEvent, UnfinishedDrain, join_sentences};
+use crate::lenses::nodes::narration::{select, sentences};
+use crate::lenses::nodes::{KEY_STEP_WINDOW, NodeStep};
 use crate::lesson::Text;
 use crate::lesson::cursor::Cursor;
-use crate::nodes::narration::{select, sentences};
-use crate::nodes::{KEY_STEP_WINDOW, NodeStep};
 use crate::text::format_countdown;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::text::Lang;
@@ -341,7 +341,7 @@ impl Passage<'_> {
 fn clock(time: Time, lang: Lang) -> String {
     format_countdown(
         lang,
-        Duration::from_secs(crate::nodes::round_to_seconds(time - Time::START)),
+        Duration::from_secs(crate::lenses::nodes::round_to_seconds(time - Time::START)),
     )
 }
 

@@ -1,9 +1,9 @@
 //! Says what has become of a step's commands, by comparing the ends of the runs without and with them.
 
-use crate::events::{join_sentences, stored_owner, subject_of};
 use crate::figure::Story;
 use crate::kubectl::field_text;
-use crate::lens::Lens;
+use crate::lenses::Lens;
+use crate::lenses::events::{join_sentences, stored_owner, subject_of};
 use crate::lesson::cursor::Cursor;
 use crate::picture::symbols::PodSymbol;
 use kubeloupe_core::controllers::workloads::controller_of;

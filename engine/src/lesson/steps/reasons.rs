@@ -1,10 +1,10 @@
 //! Explains the outcome of a step's commands where no event does: why something waits or remains, and what has moved.
 
 use super::outcome::{list, name};
-use crate::events::{subject_of, workload_status};
 use crate::figure::{LinkRelation, Story};
 use crate::kubectl::field_text;
-use crate::lens::Lens;
+use crate::lenses::Lens;
+use crate::lenses::events::{subject_of, workload_status};
 use crate::lesson::cursor::Cursor;
 use crate::picture::symbols::PodSymbol;
 use kubeloupe_core::controllers::internal::kinds::{NODE, POD, SERVICE, STATEFUL_SET};

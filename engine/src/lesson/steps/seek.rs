@@ -3,8 +3,8 @@
 //! A cursor marks where the search for the next event starts. It can be earlier than the picture, because all variants
 //! show the same time although a later step can still refer to any event at that time.
 
-use crate::events::KeyEvent;
 use crate::figure::{Moment, Story};
+use crate::lenses::events::KeyEvent;
 use crate::lesson::cursor::Cursor;
 use crate::lesson::pattern::Pattern;
 use crate::lesson::{LessonError, taint_race};

@@ -4,7 +4,7 @@ use super::{
     FigureRequest, FigureWarning, is_empty, items, mentions, remove, retain_objects, surplus, text, tree,
 };
 use crate::figure::Story;
-use crate::lens::Lens;
+use crate::lenses::Lens;
 use kubeloupe_core::object::KindSource;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_formats::scenario::internal::Start;

@@ -2,8 +2,8 @@
 
 use super::cluster::subject_of;
 use super::{FigureRequest, FigureWarning, text};
-use crate::events;
-use crate::lens::Lens;
+use crate::lenses::Lens;
+use crate::lenses::events;
 use crate::lesson::cursor::Cursor;
 use kubeloupe_core::object::{Duration, Facts, Time};
 use kubeloupe_formats::scenario::pod_names::CreatedPod;

@@ -2,9 +2,9 @@
 
 use super::commands::Command;
 use super::effects::GeneralNames;
-use crate::events::KeyEvent;
 use crate::figure::{Moment, Story};
-use crate::lens::Lens;
+use crate::lenses::Lens;
+use crate::lenses::events::KeyEvent;
 use crate::lesson::action::ACTION_DELAY;
 use crate::lesson::cursor::Cursor;
 use crate::lesson::pattern::Pattern;

@@ -2,7 +2,7 @@
 
 use super::{FigureWarning, items, mentions, retain_objects, text};
 use crate::figure::{MAX_BOXES, MAX_DELETION_OBJECTS, Story};
-use crate::lens::Lens;
+use crate::lenses::Lens;
 use crate::lesson::LessonError;
 use crate::lesson::scenario_draft::ScenarioDraft;
 use serde_json::Value;

@@ -3,8 +3,10 @@
 use super::commands::{Command, CommandWriter, split_actions};
 use super::moments::{self, format_duration};
 use super::{FigureRequest, cluster, items, mentions, remove, source};
+use crate::budget;
 use crate::document::time_of;
 use crate::figure::Moment;
+use crate::lenses::Lens;
 use crate::lesson::LessonError;
 use crate::lesson::action::{ACTION_DELAY, UserAction};
 use crate::lesson::cursor::Cursor;
@@ -13,7 +15,6 @@ use crate::lesson::format::{StepSpec, parse_at};
 use crate::lesson::outages::Outages;
 use crate::lesson::script::{configure, read_file};
 use crate::lesson::scripted::Scripted;
-use crate::{budget, lens::Lens};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::scenario::internal::Start;
 use kubeloupe_formats::scenario::pod_names::CreatedPod;

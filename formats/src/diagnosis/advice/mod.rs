@@ -19,9 +19,9 @@ pub(super) mod unverified_webhooks;
 use super::DiagnosisOptions;
 use super::cause::{Message, message, short_duration};
 use super::command::object_args;
-use crate::reference::object_display_name;
 use crate::snapshot::obstacles::{Obstacle, deletion_age, true_conditions};
 use crate::snapshot::view::{SnapshotView, array_items, str_or_empty};
+use crate::wire::reference::object_display_name;
 use kubeloupe_core::analyse::diagnosis::Edit;
 use kubeloupe_core::analyse::internal::{Caveat, ForecastRun};
 use kubeloupe_core::apiserver::Policy;
@@ -169,7 +169,7 @@ impl Context<'_> {
     /// Quotes a Namespace's conditions as evidence.
     fn condition_evidence(&self, namespace: &Object) -> Vec<Message> {
         let messages = true_conditions(namespace).map(|condition| {
-            let text = crate::condition::message(
+            let text = crate::wire::condition::message(
                 &self.input.cluster.names,
                 self.input.text(namespace.meta.name),
                 condition,

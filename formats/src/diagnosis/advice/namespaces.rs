@@ -4,8 +4,8 @@
 use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::forecast::escape::shell_word;
-use crate::reference::qualified_name;
 use crate::snapshot::obstacles::{STUCK_THRESHOLD, deletion_age, remaining_finalizers, true_conditions};
+use crate::wire::reference::qualified_name;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::internal::is_operator_finalizer;
 use kubeloupe_core::object::internal::ResourceCount;

@@ -11,7 +11,7 @@ use crate::dump::custom_kinds::intern_api_version;
 use crate::dump::draft::{Draft, DraftFacts};
 use crate::dump::leases::Leases;
 use crate::dump::note::Note;
-use crate::epoch::Epoch;
+use crate::wire::epoch::Epoch;
 use kubeloupe_core::object::internal::ConditionMessage;
 use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{

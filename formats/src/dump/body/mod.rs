@@ -458,7 +458,7 @@ impl FieldVisitor for Spec<'_> {
             }
             "renewTime" if class.may_be(KindClass::Lease) => {
                 let renew_time = map.read(LenientText::new(context))?.unwrap_or_default();
-                body.renew_time = crate::epoch::parse_timestamp(context.names.text(renew_time))
+                body.renew_time = crate::wire::epoch::parse_timestamp(context.names.text(renew_time))
                     .ok()
                     .flatten();
             }

@@ -221,7 +221,7 @@ impl FieldVisitor for Condition {
             }
             "lastTransitionTime" => {
                 let text = map.read(LenientText::new(context))?.unwrap_or_default();
-                self.last_transition = crate::epoch::parse_timestamp(context.names.text(text))
+                self.last_transition = crate::wire::epoch::parse_timestamp(context.names.text(text))
                     .ok()
                     .flatten();
                 return Ok(());

@@ -2,6 +2,7 @@
 
 use super::{Attempt, LiveReader, Task};
 use crate::dump::Note;
+use crate::dump::minor::parse_minor;
 use crate::dump::note::NotListed;
 use crate::live::LiveError;
 use crate::live::discovery::{
@@ -10,7 +11,6 @@ use crate::live::discovery::{
 use crate::live::listing::Listing;
 use crate::live::reply::Reply;
 use crate::live::resource::{Resource, merge_resources};
-use crate::minor::parse_minor;
 use kubeloupe_core::versions::{DEFAULT_MINOR, SUPPORTED_MINORS};
 use serde::Deserialize;
 

@@ -3,8 +3,8 @@
 use super::{DiscoveryRoot, LiveReader};
 use crate::dump::note::NotListed;
 use crate::dump::{Accumulator, AssembledObjects, Dump, Note, assemble};
-use crate::epoch::Epoch;
 use crate::live::resource::register_kinds;
+use crate::wire::epoch::Epoch;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{

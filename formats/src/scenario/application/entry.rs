@@ -2,8 +2,8 @@
 
 use super::namespaces::{name_of, text};
 use crate::dump::{Accumulator, read_listed_file};
+use crate::error::imported::{Defect, FileLine, ImportNote, MAX_REPLICAS, object_name};
 use crate::error::{Expected, Found, Problem};
-use crate::imported::{Defect, FileLine, ImportNote, MAX_REPLICAS, object_name};
 use crate::input::{Context, Source};
 use crate::limits::Limits;
 use crate::manifest::review::{FaultKind, field_faults, has_removed_version};

@@ -3,11 +3,11 @@
 use super::assume;
 use super::namespaces::{name_of, text};
 use crate::catalogue::Lang;
-use crate::imported::{Assumption, ImportNote, Subject};
-use crate::reference::key_display_name;
+use crate::error::imported::{Assumption, ImportNote, Subject};
 use crate::scenario::Scenario;
 use crate::survival::Cause;
 use crate::wire::object_json;
+use crate::wire::reference::key_display_name;
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Object, ObjectKey};

@@ -5,8 +5,8 @@ use super::entry::{Entry, drop_server_fields, is_exported, pod_template, ready_n
 use super::namespaces::{Scopes, name_of, namespace_of, text};
 use crate::catalogue::Lang;
 use crate::dump::{FileSkipReason, Note, Progress};
+use crate::error::imported::{Defect, FileLine, ImportNote, MAX_MANIFEST_BYTES, Tool, object_name};
 use crate::error::{LoadError, Problem};
-use crate::imported::{Defect, FileLine, ImportNote, MAX_MANIFEST_BYTES, Tool, object_name};
 use crate::input::{Context, Feed, source_error};
 use crate::limits::Limits;
 use crate::manifest::kinds::{built_in_kind, group_of};

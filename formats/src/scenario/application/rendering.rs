@@ -1,7 +1,7 @@
 //! Recognises the input of Helm and Kustomize, and writes the commands that render it.
 
+use crate::error::imported::{ImportNote, Tool};
 use crate::forecast::escape::shell_quote;
-use crate::imported::{ImportNote, Tool};
 use crate::manifest::diff::items;
 use crate::manifest::kinds::group_of;
 use serde_json::Value;

@@ -7,7 +7,7 @@ use super::Scenario;
 use super::settle::settle;
 use crate::dump::Note;
 use crate::error::WarningKind;
-use crate::imported::{Defect, ImportNote, MAX_REPLICAS, is_assumed};
+use crate::error::imported::{Defect, ImportNote, MAX_REPLICAS, is_assumed};
 use crate::manifest::new_world;
 use crate::manifest::review::Listing;
 use crate::manifest::{self, kinds};

@@ -3,9 +3,9 @@
 use crate::dump::Note;
 use crate::error::WarningKind;
 use crate::manifest;
-use crate::reference::ObjectRef;
 use crate::scenario::{Scenario, read_initial_object};
 use crate::wire::object_json;
+use crate::wire::reference::ObjectRef;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::internal::merge_fields;

@@ -5,7 +5,6 @@ mod fault;
 
 use self::fault::KnownNodes;
 use crate::dump::{AssembledObjects, CustomKind, Draft, DraftFacts, assemble, group_of, guess_plural};
-use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
 use crate::manifest::keep_listed;
@@ -17,6 +16,7 @@ use crate::scenario::zones::Zone;
 use crate::scenario::{Scenario, TimedAction, Until, read_initial_object};
 use crate::snapshot::NodeSnapshot;
 use crate::wire::MINOR_KEY;
+use crate::wire::epoch::Epoch;
 use kubeloupe_core::apiserver::{Cluster, Verb};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::node_lifecycle::{NodeFlags, ZoneKey};

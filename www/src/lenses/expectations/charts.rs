@@ -3,9 +3,9 @@
 use super::state::Comparison;
 use crate::ui::chart::{ChartData, Plot, Series, Unit};
 use kubeloupe_core::object::Time;
+use kubeloupe_engine::lenses::expectations::omitted_safeguards;
+use kubeloupe_engine::lenses::expectations::{Sample, counter_labels, timeline_position};
 use kubeloupe_engine::text::format_time;
-use kubeloupe_engine::workloads::omitted_safeguards;
-use kubeloupe_engine::workloads::{Sample, counter_labels, timeline_position};
 use kubeloupe_formats::text::Lang;
 
 /// The `x` and time of each position. Every step has a width, and idle time adds its logarithm.

@@ -11,7 +11,7 @@ pub struct Props {
     pub motion: Rc<Motion>,
     pub clip: Option<Rc<Clip>>,
     pub playhead: Playhead,
-    /// See [`omitted_safeguards`](kubeloupe_engine::workloads::omitted_safeguards).
+    /// See [`omitted_safeguards`](kubeloupe_engine::lenses::expectations::omitted_safeguards).
     pub omitted: &'static str,
 }
 

@@ -22,11 +22,11 @@ use crate::ui::{
 };
 use kubeloupe_core::sim::client::Unsimulated;
 use kubeloupe_engine::figure::{ExpectationsPicture, Viewport};
-use kubeloupe_engine::picture::{Clip, Transition};
-use kubeloupe_engine::text::format_clock;
-use kubeloupe_engine::workloads::{
+use kubeloupe_engine::lenses::expectations::{
     caption, comparison_steps, conclusion, key_positions, omitted_safeguards, outcome, wait_caption,
 };
+use kubeloupe_engine::picture::{Clip, Transition};
+use kubeloupe_engine::text::format_clock;
 use kubeloupe_formats::manifest::describe_run_note;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;

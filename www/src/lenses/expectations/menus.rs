@@ -7,8 +7,8 @@ use crate::store::Store;
 use crate::ui::{Activation, Menu, MenuItem, command_line};
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::EventLoss;
+use kubeloupe_engine::lenses::expectations::Scene;
 use kubeloupe_engine::text::format_duration;
-use kubeloupe_engine::workloads::Scene;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 

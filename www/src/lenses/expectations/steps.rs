@@ -4,8 +4,8 @@ use super::state::Comparison;
 use crate::lenses::operations::operations;
 use crate::ui::{OperationRow, StepRow};
 use kubeloupe_core::sim::Watcher;
-use kubeloupe_engine::events::describe_refusal;
-use kubeloupe_engine::workloads::{comparison_steps, conclusion, timeline_position};
+use kubeloupe_engine::lenses::events::describe_refusal;
+use kubeloupe_engine::lenses::expectations::{comparison_steps, conclusion, timeline_position};
 use kubeloupe_formats::text::Lang;
 use tiny_sort::stable::sort_by_key;
 

@@ -8,7 +8,7 @@ use crate::ui::{Move, use_job};
 use kubeloupe_core::sim::HistoryError;
 use kubeloupe_engine::document::{Editor, RunMoment};
 use kubeloupe_engine::kubectl::internal::Reply;
-use kubeloupe_engine::workloads::key_positions;
+use kubeloupe_engine::lenses::expectations::key_positions;
 use kubeloupe_formats::text::Lang;
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -2,8 +2,8 @@
 
 use super::state::Comparison;
 use crate::ui::StepCommand;
+use kubeloupe_engine::lenses::expectations::{RequestKind, SyncRecord, timeline_position, verdict_label};
 use kubeloupe_engine::text::format_clock;
-use kubeloupe_engine::workloads::{RequestKind, SyncRecord, timeline_position, verdict_label};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 

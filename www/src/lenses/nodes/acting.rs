@@ -1,7 +1,7 @@
 //! The parts of the picture that a caption describes.
 
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::nodes::NodeReport;
+use kubeloupe_engine::lenses::nodes::NodeReport;
 
 /// The stage's `acting` groups at `time`: the changed lanes, the zones, nodes and drains of its steps, and then
 /// whatever else has changed.

@@ -4,7 +4,7 @@ use crate::ui::chart::{ChartData, Charts, Plot, Series, Unit};
 use crate::ui::use_lang;
 use kubeloupe_core::controllers::node_lifecycle::ZoneState;
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::nodes::{ZoneSample, zone_state_label};
+use kubeloupe_engine::lenses::nodes::{ZoneSample, zone_state_label};
 use kubeloupe_engine::text::format_time;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;

@@ -6,7 +6,7 @@ use super::{StateProps, text};
 
 use crate::ui::{Menu, MenuItem, command_line, use_lang};
 use kubeloupe_engine::figure::ZoneControl;
-use kubeloupe_engine::nodes::{NodeHistory, NodeStateFlags, PodFate};
+use kubeloupe_engine::lenses::nodes::{NodeHistory, NodeStateFlags, PodFate};
 use kubeloupe_engine::picture::Rect;
 use kubeloupe_engine::text::format_time;
 use kubeloupe_formats::diagnosis::internal::shell_word;

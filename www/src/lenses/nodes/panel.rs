@@ -7,7 +7,7 @@ use crate::components::ArticleLink;
 use crate::lenses::deletion::DrainForecast;
 use crate::ui::{OperationRow, StepList, StepRow, StepTarget};
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::nodes::{NodeHistory, NodeReport};
+use kubeloupe_engine::lenses::nodes::{NodeHistory, NodeReport};
 use kubeloupe_engine::text::{format_duration, format_time};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;

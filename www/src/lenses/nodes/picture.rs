@@ -16,11 +16,11 @@ use crate::ui::{Activation, Move, PanelTab, Stage, Timeline, use_lang, use_playh
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::ChangeName;
 use kubeloupe_engine::figure::{Viewport, ZoneControl, ZonePicture};
-use kubeloupe_engine::nodes::PodFate;
+use kubeloupe_engine::lenses::nodes::PodFate;
 use kubeloupe_engine::picture::{Clip, Rect, Transition};
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::text::internal::describe_note;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use std::rc::Rc;
 use yew::prelude::*;
 

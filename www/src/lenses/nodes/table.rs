@@ -5,7 +5,7 @@ use super::state::Table;
 use crate::components::CopyButton;
 use crate::ui::{focus, reveal, use_lang};
 use kubeloupe_engine::zone_table::{Group, Tone, ZoneTable};
-use kubeloupe_formats::reference::ObjectRef;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@ use kubeloupe_formats::text::internal::describe_command;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Action;
 use kubeloupe_engine::document::UserAction;
-use kubeloupe_engine::nodes::{NodeHistory, NodeReport, Roster};
+use kubeloupe_engine::lenses::nodes::{NodeHistory, NodeReport, Roster};
 use kubeloupe_engine::text::{format_duration, format_time};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::text::internal::describe_request;

@@ -5,7 +5,7 @@ use super::{StateProps, text};
 use crate::components::UndoButtons;
 use crate::lenses::deletion::SaveStatus;
 use crate::ui::{Segment, Segments, use_lang};
-use kubeloupe_engine::nodes::ZoneSample;
+use kubeloupe_engine::lenses::nodes::ZoneSample;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use super::{Flag, NodeSettings};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Config;
 use kubeloupe_core::versions::Switch;
-use kubeloupe_engine::nodes::run_end;
+use kubeloupe_engine::lenses::nodes::run_end;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

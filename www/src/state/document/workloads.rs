@@ -6,11 +6,11 @@ use kubeloupe_engine::document::Operation;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::error::WarningKind;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::scenario::internal::read_trees;
 use kubeloupe_formats::scenario::{Scenario, read_scenario};
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::wire::object_json;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use serde_json::{Value, json};
 
 const SCALABLE_KINDS: [&str; 4] = ["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"];

@@ -5,7 +5,7 @@ use super::start::DEFAULT_ZONE_COUNT;
 use super::{EditableStart, MAX_NODES};
 use kubeloupe_core::Set;
 use kubeloupe_core::object::internal::merge_fields;
-use kubeloupe_formats::imported::is_assumed;
+use kubeloupe_formats::error::imported::is_assumed;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::scenario::zones::{self, Zone};
 use kubeloupe_formats::text::Lang;

@@ -2,7 +2,7 @@
 
 use super::ScenarioSource;
 use kubeloupe_engine::examples::Example;
-use kubeloupe_engine::lens::Lens;
+use kubeloupe_engine::lenses::Lens;
 use kubeloupe_formats::scenario::internal::Topology;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;

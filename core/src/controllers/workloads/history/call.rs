@@ -192,7 +192,7 @@ impl<'a> HistoryContext<'a> {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct FailedCall {
+pub(crate) struct FailedCall {
     pub(super) index: usize,
     pub(crate) reason: FailureReason,
 }

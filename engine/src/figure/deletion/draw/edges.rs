@@ -5,10 +5,10 @@ use super::links::{Link, route_link};
 use super::objects::ObjectBox;
 use super::routes::Route;
 use super::{Scene, baseline};
-use crate::events::{EdgeState, Operation};
 use crate::figure::deletion::layout::{Form, LABELLED_INDENT, ObjectPlacement, is_in_outline};
 use crate::figure::deletion::model::{Edge, Relation};
 use crate::figure::deletion::state::{Presence, State};
+use crate::lenses::events::{EdgeState, Operation};
 use crate::picture::symbols::{reference_stroke, relation_stroke};
 use crate::picture::{Drawing, Group, Ink, Line, Pen, Rect, Stroke, text_width};
 

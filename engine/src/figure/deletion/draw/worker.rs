@@ -2,9 +2,9 @@
 //! or a decision.
 
 use super::{Scene, baseline};
-use crate::events::Operation;
 use crate::figure::deletion::activity::Attempt;
 use crate::figure::deletion::state::State;
+use crate::lenses::events::Operation;
 use crate::picture::symbols::{Glyph, draw_well};
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, fit, text_width};
 use kubeloupe_core::object::Name;

@@ -1,6 +1,6 @@
 //! What workloads and volumes ask of the Nodes.
 
-use crate::imported::{MAX_REPLICAS, object_name};
+use crate::error::imported::{MAX_REPLICAS, object_name};
 use crate::manifest::diff::items;
 use crate::scenario::application::entry::pod_template;
 use crate::scenario::application::namespaces::text;

@@ -11,7 +11,9 @@ mod storage;
 use super::entry::{pod_template, remove};
 use super::namespaces::{Scopes, name_of, namespace_of, text};
 use super::reader::{add_notes, append};
-use crate::imported::{Assumption, ImportNote, MAX_REPLICAS, Subject, hook_events, is_assumed, object_name};
+use crate::error::imported::{
+    Assumption, ImportNote, MAX_REPLICAS, Subject, hook_events, is_assumed, object_name,
+};
 use crate::manifest::kinds::group_of;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};

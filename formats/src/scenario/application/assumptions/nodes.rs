@@ -4,7 +4,7 @@
 
 use super::demand::{Demand, Level, Term, demands};
 use super::pools::Pool;
-use crate::imported::{ASSUMED_ANNOTATION, Assumption, ImportNote, NodeFeature, Subject};
+use crate::error::imported::{ASSUMED_ANNOTATION, Assumption, ImportNote, NodeFeature, Subject};
 use crate::manifest::diff::items;
 use crate::scenario::application::namespaces::{name_of, text};
 use crate::scenario::application::reader::append;

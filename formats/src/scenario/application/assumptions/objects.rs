@@ -2,7 +2,7 @@
 
 use super::demand::{containers, pod_count};
 use super::{note, storage};
-use crate::imported::{ASSUMED_ANNOTATION, ImportNote, Subject, object_name};
+use crate::error::imported::{ASSUMED_ANNOTATION, ImportNote, Subject, object_name};
 use crate::manifest::diff::items;
 use crate::scenario::application::entry::pod_template;
 use crate::scenario::application::namespaces::{SYSTEM_NAMESPACES, name_of, namespace_of, text};

@@ -2,7 +2,7 @@
 
 use super::demand::pod_count;
 use super::note;
-use crate::imported::{ImportNote, Subject, object_name};
+use crate::error::imported::{ImportNote, Subject, object_name};
 use crate::manifest::diff::items;
 use crate::scenario::application::entry::pod_template;
 use crate::scenario::application::namespaces::{name_of, namespace_of, text};

@@ -7,7 +7,7 @@ use super::waits::Waits;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Effect, Item, QueueName};
-use kubeloupe_engine::events::EdgeStates;
+use kubeloupe_engine::lenses::events::EdgeStates;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use std::sync::Arc;

@@ -6,7 +6,7 @@ use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::{Duration, Facts, Name, Time};
 use kubeloupe_core::sim::internal::DueReason;
 use kubeloupe_core::sim::{Action, BranchId, Effect, QueueName, World};
-use kubeloupe_engine::events::KeySteps;
+use kubeloupe_engine::lenses::events::KeySteps;
 use kubeloupe_engine::{RecordedStep, Recorder};
 use std::borrow::Cow;
 use std::rc::Rc;

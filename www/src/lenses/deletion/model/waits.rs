@@ -6,7 +6,7 @@ use kubeloupe_core::object::{Duration, Name, ObjectKey, Time};
 use kubeloupe_core::sim::internal::DueReason;
 use kubeloupe_core::sim::{Action, Agent, Effect, Item, QueueName};
 use kubeloupe_engine::RecordedStep;
-use kubeloupe_engine::events::KeySteps;
+use kubeloupe_engine::lenses::events::KeySteps;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 

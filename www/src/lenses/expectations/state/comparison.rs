@@ -10,8 +10,8 @@ use kubeloupe_engine::document::{ActionSource, Editor, Operation, Performance, R
 use kubeloupe_engine::kubectl::Context;
 use kubeloupe_engine::kubectl::internal::Reply;
 use kubeloupe_engine::kubectl::internal::{Environment, default_namespace};
-use kubeloupe_engine::workloads::runaway_position;
-use kubeloupe_engine::workloads::{Recording, Sample};
+use kubeloupe_engine::lenses::expectations::runaway_position;
+use kubeloupe_engine::lenses::expectations::{Recording, Sample};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{Scenario, TimedAction};
 use kubeloupe_formats::text::Lang;

@@ -2,7 +2,7 @@
 
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
-use kubeloupe_engine::workloads::Scene;
+use kubeloupe_engine::lenses::expectations::Scene;
 use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::wire::selector;
 use serde::Serialize;

@@ -7,7 +7,7 @@ use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{HistoryError, World};
 use kubeloupe_engine::Session;
 use kubeloupe_engine::document::{Performance, RunMoment};
-use kubeloupe_engine::workloads::{Recording, Scene, comparison_steps, waypoints};
+use kubeloupe_engine::lenses::expectations::{Recording, Scene, comparison_steps, waypoints};
 use kubeloupe_formats::text::Lang;
 
 /// A position to show once it has been simulated.

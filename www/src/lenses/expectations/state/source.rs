@@ -8,7 +8,7 @@ use kubeloupe_core::controllers::internal::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::Object;
 use kubeloupe_engine::document::UserAction;
-use kubeloupe_engine::workloads::queue_key;
+use kubeloupe_engine::lenses::expectations::queue_key;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire::object_json;

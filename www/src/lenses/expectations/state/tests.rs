@@ -10,7 +10,7 @@ use kubeloupe_core::controllers::workloads::ExpectationsCheck;
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::{ChangeName, Document, Editor, RunMoment};
 use kubeloupe_engine::kubectl::{self, Context};
-use kubeloupe_engine::workloads::{
+use kubeloupe_engine::lenses::expectations::{
     RequestKind, RunView, SyncRecord, caption, conclusion, key_positions, wait_caption,
 };
 use kubeloupe_formats::scenario::RunOptions;

@@ -7,7 +7,7 @@ use crate::store::OpenDocument;
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::{ChangeName, Editor, Operation, RunMoment, UserAction};
 use kubeloupe_engine::kubectl::internal::Reply;
-use kubeloupe_engine::nodes::{NodeStateFlags, run_end};
+use kubeloupe_engine::lenses::nodes::{NodeStateFlags, run_end};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::ops::Range;

@@ -3,8 +3,8 @@
 use super::NodesState;
 use crate::state::{EditableStart, WrittenWorkload, ZONES, zone_name};
 use kubeloupe_engine::document::ChangeName;
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::reference::ObjectRef;
 
 /// The number of nodes in a new zone of a generated cluster.
 const PLANNED_ZONE_SIZE: u32 = 6;

@@ -4,7 +4,7 @@ use super::LoadedScenario;
 use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_engine::document::{Operation, UserAction};
-use kubeloupe_engine::nodes::Roster;
+use kubeloupe_engine::lenses::nodes::Roster;
 use serde_json::{Value, json};
 use std::ops::Range;
 

@@ -3,7 +3,7 @@ use crate::ui::TimeSlicer;
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::node_lifecycle::{NodeKinds, ZoneKey};
 use kubeloupe_core::object::Object;
-use kubeloupe_engine::nodes::Roster;
+use kubeloupe_engine::lenses::nodes::Roster;
 use kubeloupe_formats::scenario::{Scenario, TimedAction};
 use kubeloupe_formats::snapshot::NodeSnapshot;
 use kubeloupe_formats::text::Lang;

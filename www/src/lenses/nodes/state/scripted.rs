@@ -4,7 +4,7 @@ use super::{FaultKind, FaultPlan, FaultTarget, LoadedScenario};
 use kubeloupe_core::controllers::node_lifecycle::{NodeFault, NodeKinds, RefusedVerb};
 use kubeloupe_core::object::{ConditionStatus, Duration, Time};
 use kubeloupe_core::sim::{Action, Fault};
-use kubeloupe_engine::nodes::Roster;
+use kubeloupe_engine::lenses::nodes::Roster;
 use kubeloupe_formats::scenario::TimedAction;
 use std::ops::Range;
 

@@ -8,7 +8,7 @@ use kubeloupe_core::object::{Duration, Object, Time};
 use kubeloupe_core::sim::{Schedule, World};
 
 use kubeloupe_engine::document::{Performance, UserAction};
-use kubeloupe_engine::nodes::{NodeRecorder, NodeReport, run_end};
+use kubeloupe_engine::lenses::nodes::{NodeRecorder, NodeReport, run_end};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{Scenario, Until};
 use std::cell::RefCell;

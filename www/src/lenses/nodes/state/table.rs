@@ -9,9 +9,9 @@ use kubeloupe_engine::document::{ChangeName, UserAction};
 use kubeloupe_engine::zone_table::{
     NoPatch, Patch, Row, TableError, ZoneTable, is_disruption, remove_disruptions,
 };
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::reference::ObjectRef;
 use std::rc::Rc;
 
 type Offer = Result<Rc<Patch>, NoPatch>;

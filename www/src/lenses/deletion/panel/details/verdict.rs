@@ -7,7 +7,7 @@ use kubeloupe_core::analyse::internal::{ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::object::DiscoveryFailure;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
-use kubeloupe_formats::imported;
+use kubeloupe_formats::error::imported;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::text::internal::assumption;
 use std::sync::Arc;

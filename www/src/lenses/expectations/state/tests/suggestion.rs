@@ -5,7 +5,7 @@ use crate::cluster::Sample;
 use crate::lenses::deletion::model::read_state;
 use kubeloupe_engine::document::Operation;
 use kubeloupe_engine::figure::{ExpectationsPicture, Viewport};
-use kubeloupe_engine::workloads::{comparison_steps, outcome};
+use kubeloupe_engine::lenses::expectations::{comparison_steps, outcome};
 use serde_json::{Value, json};
 
 fn first_sample(minor: u32) -> Editor<Setup> {

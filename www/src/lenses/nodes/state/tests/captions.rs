@@ -2,7 +2,7 @@
 
 use super::*;
 use kubeloupe_core::sim::internal::Random;
-use kubeloupe_engine::nodes::{Mark, NodeStateFlags};
+use kubeloupe_engine::lenses::nodes::{Mark, NodeStateFlags};
 
 /// The number that follows `prefix` in a caption, if `suffix` follows it.
 fn count_between(caption: &str, prefix: &str, suffix: &str) -> Option<usize> {

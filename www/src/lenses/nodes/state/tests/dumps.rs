@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::lenses::deletion::model::read_state;
-use kubeloupe_engine::nodes::Mark;
+use kubeloupe_engine::lenses::nodes::Mark;
 
 /// The node `dead` was marked Unknown long ago, and `mute` has just stopped renewing its Lease.
 const DUMP: &str = r#"

@@ -141,7 +141,7 @@ impl NodesState {
         ]
     }
 
-    fn zone_at(&self, zone: usize, seconds: i64) -> &kubeloupe_engine::nodes::ZoneSample {
+    fn zone_at(&self, zone: usize, seconds: i64) -> &kubeloupe_engine::lenses::nodes::ZoneSample {
         let samples = self.shown().history.zone_samples(zone);
         samples
             .take_while(|sample| sample.0 <= at(seconds))

@@ -3,7 +3,7 @@
 use super::zones::{WEB, manifests, sample};
 use super::*;
 use kubeloupe_engine::document::ChangeName;
-use kubeloupe_formats::reference::ObjectRef;
+use kubeloupe_formats::wire::reference::ObjectRef;
 
 fn deployment(namespace: &str, name: &str) -> ObjectRef {
     ObjectRef {
