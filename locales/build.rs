@@ -70,6 +70,8 @@ fn generate() -> Result<()> {
             include(&en, LANGUAGES[0])?,
             include(&zh, LANGUAGES[1])?
         )?;
+        // The crates that depend on this one can use the messages of `shared.ftl`.
+        let visibility = if file == "shared.ftl" { "pub" } else { "pub(crate)" };
         for (position, (id, variables)) in messages.iter().enumerate() {
             if let Some(extra) = translations[position].1.difference(variables).next() {
                 return Err(
@@ -78,13 +80,13 @@ fn generate() -> Result<()> {
             }
             let fields: String = variables
                 .iter()
-                .map(|name| format!("#[allow(dead_code)] pub(crate) r#{name}: (), "))
+                .map(|name| format!("#[allow(dead_code)] {visibility} r#{name}: (), "))
                 .collect();
             writeln!(
                 code,
-                "#[allow(non_camel_case_types)] pub(crate) struct r#{id} {{ {fields}}} \
-                 impl r#{id} {{ pub(crate) const FILE: &Catalogue = &FILE_{index}; \
-                 pub(crate) const INDEX: usize = {position}; }}"
+                "#[allow(non_camel_case_types)] {visibility} struct r#{id} {{ {fields}}} \
+                 impl r#{id} {{ {visibility} const FILE: &Catalogue = &FILE_{index}; \
+                 {visibility} const INDEX: usize = {position}; }}"
             )?;
         }
     }

@@ -11,13 +11,13 @@ use kubeloupe_formats::scenario::internal::ScenarioRun;
 use std::cell::Cell;
 
 /// The units for all runs of a lesson.
-pub(crate) const SIMULATION: u64 = 5_000_000;
+pub const SIMULATION: u64 = 5_000_000;
 /// The units for the steps of a scenario that is only run.
-pub(crate) const RUN: u64 = 40 * SIMULATION;
+pub const RUN: u64 = 40 * SIMULATION;
 /// The units after which a lesson is not run again to find the Pods that it names.
-pub(crate) const RESOLUTION: u64 = 3 * SIMULATION;
+pub const RESOLUTION: u64 = 3 * SIMULATION;
 /// The units for all drawings of a lesson.
-pub(crate) const DRAWING: u64 = 2_500_000;
+pub const DRAWING: u64 = 2_500_000;
 const STEPS_PER_CHECK: u64 = 50;
 
 thread_local! {
@@ -38,25 +38,25 @@ impl Drop for Enclosing {
 
 /// Runs `work` with a budget, and returns its result and the units that are left. If none are left, simulations and
 /// drawings have stopped early, and the result must be discarded.
-pub(crate) fn limited<T>(units: u64, work: impl FnOnce() -> T) -> (T, u64) {
+pub fn limited<T>(units: u64, work: impl FnOnce() -> T) -> (T, u64) {
     let _enclosing = Enclosing(REMAINING.replace(Some(units)));
     (work(), REMAINING.get().unwrap_or(0))
 }
 
 /// Runs `work`. If `is_undrawn`, no picture is needed, so the limits on a figure's size and length do not apply.
-pub(crate) fn with_undrawn<T>(is_undrawn: bool, work: impl FnOnce() -> T) -> T {
+pub fn with_undrawn<T>(is_undrawn: bool, work: impl FnOnce() -> T) -> T {
     let enclosing = IS_UNDRAWN.replace(is_undrawn);
     let result = work();
     IS_UNDRAWN.set(enclosing);
     result
 }
 
-pub(crate) fn is_undrawn() -> bool {
+pub fn is_undrawn() -> bool {
     IS_UNDRAWN.get()
 }
 
 /// Runs work that only improves a message. It gets half of the remaining units, and is dropped if it needs more.
-pub(crate) fn optional<T>(work: impl FnOnce() -> T) -> Option<T> {
+pub fn optional<T>(work: impl FnOnce() -> T) -> Option<T> {
     let units = REMAINING.get().unwrap_or(SIMULATION) / 2;
     let (result, left) = limited(units, work);
     spend(units - left);
@@ -64,23 +64,23 @@ pub(crate) fn optional<T>(work: impl FnOnce() -> T) -> Option<T> {
 }
 
 /// Counts work, and returns whether more is allowed.
-pub(crate) fn spend(units: u64) -> bool {
+pub fn spend(units: u64) -> bool {
     TOTAL_SPENT.set(TOTAL_SPENT.get().saturating_add(units));
     REMAINING.set(REMAINING.get().map(|left| left.saturating_sub(units)));
     !is_exhausted()
 }
 
 /// The units that this thread has spent from all its budgets.
-pub(crate) fn total_spent() -> u64 {
+pub fn total_spent() -> u64 {
     TOTAL_SPENT.get()
 }
 
-pub(crate) fn is_exhausted() -> bool {
+pub fn is_exhausted() -> bool {
     REMAINING.get() == Some(0)
 }
 
 /// Counts simulation steps that a view records, or that are only simulated. Returns whether more are allowed.
-pub(crate) fn spend_steps(steps: u64, world: &World, view: Option<Lens>) -> bool {
+pub fn spend_steps(steps: u64, world: &World, view: Option<Lens>) -> bool {
     if REMAINING.get().is_none() {
         return true;
     }
@@ -112,7 +112,7 @@ pub(crate) fn spend_steps(steps: u64, world: &World, view: Option<Lens>) -> bool
 }
 
 /// Takes at most `max_steps` steps of a new run, and fewer if the budget runs out.
-pub(crate) fn advance(run: &mut ScenarioRun<'_>, max_steps: u64) {
+pub fn advance(run: &mut ScenarioRun<'_>, max_steps: u64) {
     spend(10 * run.world().api().objects().count() as u64);
     while run.steps() < max_steps
         && spend_steps(STEPS_PER_CHECK, run.world(), None)
@@ -121,7 +121,7 @@ pub(crate) fn advance(run: &mut ScenarioRun<'_>, max_steps: u64) {
 }
 
 /// Takes the steps of a run up to `time`, and fewer if the budget runs out.
-pub(crate) fn advance_to(run: &mut Run<()>, time: Time) {
+pub fn advance_to(run: &mut Run<()>, time: Time) {
     while spend_steps(STEPS_PER_CHECK, run.world(), None)
         && run.advance_to(time, STEPS_PER_CHECK as u32) == Ok(false)
     {}

@@ -31,22 +31,17 @@
 #[macro_use]
 extern crate kubeloupe_formats;
 
-mod budget;
+#[doc(hidden)]
+pub mod budget;
 #[doc(hidden)]
 pub mod document;
 #[doc(hidden)]
 pub mod examples;
 #[doc(hidden)]
-pub mod figure;
-#[doc(hidden)]
 pub mod glossary;
 pub mod kubectl;
 #[doc(hidden)]
 pub mod lenses;
-#[doc(hidden)]
-pub mod lesson;
-#[doc(hidden)]
-pub mod picture;
 mod recorder;
 mod run;
 #[doc(hidden)]
@@ -62,7 +57,8 @@ pub mod yaml;
 pub mod zone_table;
 
 /// The ids and variables of this crate's messages in `locales`.
-mod messages {
+#[doc(hidden)]
+pub mod messages {
     use kubeloupe_formats::catalogue::Catalogue;
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }

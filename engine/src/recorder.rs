@@ -46,5 +46,6 @@ pub struct RecordedStep<'a> {
     pub action: &'a Action,
     pub effects: &'a [Effect],
     /// Present if the step is an action of the user or the scenario.
-    pub(crate) title: Option<&'a Arc<ActionTitle>>,
+    #[doc(hidden)]
+    pub title: Option<&'a Arc<ActionTitle>>,
 }

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 
 /// The text of a scenario and of the files that it names.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(any(test, feature = "typescript"), derive(ts_rs::TS))]
 pub struct ScenarioFile {
     /// The file name, for error messages.
     pub name: String,
     /// YAML or JSON.
     pub text: String,
     /// The content of each entry of the scenario's `files`.
-    #[cfg_attr(test, ts(type = "Record<string, string>"))]
+    #[cfg_attr(any(test, feature = "typescript"), ts(type = "Record<string, string>"))]
     pub files: BTreeMap<String, String>,
 }
 

@@ -2,10 +2,10 @@
 
 use crate::common::source;
 use expect_test::expect;
-use kubeloupe_engine::figure::Width;
 use kubeloupe_engine::kubectl::{self, Context};
-use kubeloupe_engine::lesson::{Lesson, Script};
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::figure::Width;
+use kubeloupe_figures::lesson::{Lesson, Script};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::internal::ScenarioRun;
 use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};

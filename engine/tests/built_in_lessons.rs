@@ -2,7 +2,7 @@
 
 use crate::common::source;
 use crate::lesson_scenes::{array_items, plain_text, read_script};
-use kubeloupe_engine::lesson::Script;
+use kubeloupe_figures::lesson::Script;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::internal::read_tree;
 use kubeloupe_formats::text::Lang::En;

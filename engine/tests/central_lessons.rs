@@ -2,7 +2,7 @@
 
 use crate::common::source;
 use crate::lesson_scenes::{array_items, read_script};
-use kubeloupe_engine::lesson::{Lesson, Script};
+use kubeloupe_figures::lesson::{Lesson, Script};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::internal::read_tree;
 use kubeloupe_formats::text::Lang::En;

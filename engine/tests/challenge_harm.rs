@@ -3,7 +3,7 @@
 use crate::common::source;
 use crate::lesson_challenges::{play, start_exercise, tone_and_message};
 use crate::lesson_scenes::{array_items, plain_text};
-use kubeloupe_engine::lesson::{explore, review};
+use kubeloupe_figures::lesson::{explore, review};
 use kubeloupe_formats::text::Lang::En;
 
 const SOLUTION: &str = "kubectl delete cm old";

@@ -3,7 +3,7 @@
 use crate::challenge_routes::start_built_in;
 use crate::lesson_challenges::play;
 use crate::lesson_scenes::{array_items, plain_text};
-use kubeloupe_engine::lesson::Exercise;
+use kubeloupe_figures::lesson::Exercise;
 use serde_json::Value;
 
 fn output(exercise: &mut Exercise, input: &str) -> String {

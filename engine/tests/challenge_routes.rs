@@ -3,7 +3,7 @@
 use crate::common::{sample, source, with_edited_text};
 use crate::lesson_challenges::{play, start_exercise};
 use crate::lesson_scenes::{array_items, plain_text};
-use kubeloupe_engine::lesson::Exercise;
+use kubeloupe_figures::lesson::Exercise;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::internal::read_tree;
 use serde_json::Value;

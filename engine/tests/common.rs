@@ -1,8 +1,8 @@
 //! Helpers that several test modules use.
 
 use kubeloupe_engine::examples::Example;
-use kubeloupe_engine::figure::Story;
 use kubeloupe_engine::{Recorder, Run};
+use kubeloupe_figures::figure::Story;
 use kubeloupe_formats::Source;
 
 /// Wraps `text` as an input file named `a.yaml`. JSON is also accepted.

@@ -10,14 +10,14 @@ use crate::pictures::legibility::{assert_legible, boxes, texts};
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_engine::Run;
 use kubeloupe_engine::examples::Example;
-use kubeloupe_engine::figure::{
-    DeletionPicture, Drawing, Forecast, Overlays, Playback, Scope, Step, TooManyObjects, Viewport, Width,
-};
 use kubeloupe_engine::lenses::Lens;
 use kubeloupe_engine::lenses::events::KeySteps;
-use kubeloupe_engine::lesson::Lesson;
-use kubeloupe_engine::picture::Clip;
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::figure::{
+    DeletionPicture, Drawing, Forecast, Overlays, Playback, Scope, Step, TooManyObjects, Viewport, Width,
+};
+use kubeloupe_figures::lesson::Lesson;
+use kubeloupe_figures::picture::Clip;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

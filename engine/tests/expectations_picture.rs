@@ -4,9 +4,9 @@
 use crate::common::example_story;
 use crate::pictures::legibility::assert_legible;
 use kubeloupe_engine::examples::Example;
-use kubeloupe_engine::figure::{Drawing, Story, Viewport, Width};
 use kubeloupe_engine::lenses::Lens;
-use kubeloupe_engine::picture::{Clip, Group, Shape};
+use kubeloupe_figures::figure::{Drawing, Story, Viewport, Width};
+use kubeloupe_figures::picture::{Clip, Group, Shape};
 use kubeloupe_formats::text::Lang;
 
 fn key_frame_index(story: &Story, event_name: &str) -> usize {

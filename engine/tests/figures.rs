@@ -4,9 +4,9 @@
 use crate::common::example_story;
 use crate::pictures::legibility::assert_legible;
 use kubeloupe_engine::examples::Example;
-use kubeloupe_engine::figure::{Drawing, FigureError, FrameFile, Story, StoryOptions, Theme, Width};
 use kubeloupe_engine::lenses::Lens;
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::figure::{Drawing, FigureError, FrameFile, Story, StoryOptions, Theme, Width};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 

@@ -2,8 +2,8 @@
 //! of a scenario.
 
 use crate::common::example_story;
-use kubeloupe_engine::figure::{Story, Width};
-use kubeloupe_engine::picture::Shape;
+use kubeloupe_figures::figure::{Story, Width};
+use kubeloupe_figures::picture::Shape;
 use kubeloupe_formats::text::Lang;
 
 /// The number of events with this name, and how many of them are important, and so get a frame of their own.

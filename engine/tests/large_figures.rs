@@ -1,7 +1,7 @@
 //! A run with more objects than the deletion view can show gets some hidden, or an error that names the right limit.
 
 use crate::common::source;
-use kubeloupe_engine::lesson::{FigureRequest, FigureWarning, FigureWriter, Script};
+use kubeloupe_figures::lesson::{FigureRequest, FigureWarning, FigureWriter, Script};
 use serde_json::{Value, json};
 
 fn config_maps(count: usize) -> Vec<Value> {

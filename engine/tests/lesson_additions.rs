@@ -3,7 +3,7 @@
 use crate::common::{sample, source};
 use crate::lesson_pictures::{compile_file, groups, last_keyframe, texts};
 use crate::lesson_scenes::{array_items, compile, plain_text};
-use kubeloupe_engine::lesson::Script;
+use kubeloupe_figures::lesson::Script;
 use serde_json::Value;
 
 const CLUSTER: &str = "tree: |\n  Node/node-1\n  Deployment/web replicas=2\n  ConfigMap/held finalizer=example.com/logs\nsteps:\n";

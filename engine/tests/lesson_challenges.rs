@@ -4,7 +4,7 @@
 
 use crate::common::docs_example;
 use crate::lesson_scenes::{array_items, compile, job_lesson, plain_text, read_script};
-use kubeloupe_engine::lesson::Exercise;
+use kubeloupe_figures::lesson::Exercise;
 use serde_json::{Value, json};
 
 const BACKUP_LESSON: &str = r#"kubeloupe: v1

@@ -3,7 +3,7 @@
 use crate::common::{sample, source};
 use crate::lesson_scenes::{compile, job_lesson, read_script, warnings};
 use expect_test::expect;
-use kubeloupe_engine::lesson::{Script, is_lesson, review};
+use kubeloupe_figures::lesson::{Script, is_lesson, review};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang::En;
 use std::collections::BTreeSet;

@@ -3,9 +3,9 @@
 use crate::common::{docs_example, source};
 use crate::lesson_scenes::{array_items, compile, job_lesson, read_script, warnings};
 use expect_test::expect;
-use kubeloupe_engine::figure::Story;
-use kubeloupe_engine::lesson::Script;
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::figure::Story;
+use kubeloupe_figures::lesson::Script;
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 
@@ -119,7 +119,7 @@ fn engine_and_player_have_the_same_string_keys() {
         .skip(1)
         .step_by(2);
     let engine_keys = text_between(
-        include_str!("../src/lesson/strings.rs"),
+        include_str!("../../figures/src/lesson/strings.rs"),
         "const KEYS: &str = \"",
         "\"",
     );

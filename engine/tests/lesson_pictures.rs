@@ -2,7 +2,7 @@
 
 use crate::common::source;
 use crate::lesson_scenes::{array_items, compile, job_lesson};
-use kubeloupe_engine::lesson::Script;
+use kubeloupe_figures::lesson::Script;
 use serde_json::Value;
 
 pub(crate) fn compile_file(path: &str) -> Value {

@@ -3,7 +3,7 @@
 use crate::common::source;
 use crate::lesson_challenges::{play, start_exercise};
 use crate::lesson_scenes::{array_items, compile, job_lesson};
-use kubeloupe_engine::lesson::Script;
+use kubeloupe_figures::lesson::Script;
 use serde_json::{Value, json};
 
 const DELETE: &str = "options: [{ label: Delete, kubectl: kubectl delete job report }]";
@@ -123,6 +123,6 @@ fn events_are_listed_for_a_lesson_that_fits_only_with_its_hidden_objects() {
         "lesson:\n",
         &(String::from_iter((0..30).map(secret)) + "lesson:\n"),
     );
-    let events = kubeloupe_engine::lesson::list_events(source(&text), kubeloupe_formats::text::Lang::En);
+    let events = kubeloupe_figures::lesson::list_events(source(&text), kubeloupe_formats::text::Lang::En);
     assert!(events.unwrap().contains("start"));
 }

@@ -3,9 +3,9 @@
 
 use crate::common::{docs_example, source};
 use expect_test::expect;
-use kubeloupe_engine::figure::{Story, StoryOptions, Theme, Width};
-use kubeloupe_engine::lesson::{Layouts, Script, review, scenario_warnings};
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::figure::{Story, StoryOptions, Theme, Width};
+use kubeloupe_figures::lesson::{Layouts, Script, review, scenario_warnings};
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 use crate::common::source;
 use crate::lesson_challenges::{play, start_exercise, tone_and_message};
 use crate::lesson_scenes::{array_items, plain_text};
-use kubeloupe_engine::lesson::{Exercise, check, explore};
+use kubeloupe_figures::lesson::{Exercise, check, explore};
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 use crate::common::{docs_example, source};
 use crate::lesson_scenes::{array_items, compile, job_lesson, plain_text, read_script};
 use expect_test::expect;
-use kubeloupe_engine::lesson::{Lesson, review};
+use kubeloupe_figures::lesson::{Lesson, review};
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 

@@ -4,7 +4,7 @@
 use crate::common::{sample, source};
 use crate::lesson_scenes::{array_items, plain_text};
 use kubeloupe_core::object::Duration;
-use kubeloupe_engine::lesson::Script;
+use kubeloupe_figures::lesson::Script;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::internal::{parse_duration, read_expanded};
 use kubeloupe_formats::text::Lang::En;

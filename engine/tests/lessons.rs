@@ -2,8 +2,8 @@
 
 use crate::common::{docs_example, source};
 use expect_test::expect;
-use kubeloupe_engine::lesson::{Lesson, Player, check, is_lesson, list_events};
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::lesson::{Lesson, Player, check, is_lesson, list_events};
 use kubeloupe_formats::text::Lang::{En, Zh};
 
 fn read_lesson(text: &str) -> Lesson {

@@ -2,10 +2,10 @@
 //! of a scenario, and a `Clip` is one animation.
 
 use crate::common::example_story;
-use kubeloupe_engine::figure::{Story, Viewport, Width};
 use kubeloupe_engine::lenses::Lens;
-use kubeloupe_engine::picture::{Clip, Drawing, Group, Shape};
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::figure::{Story, Viewport, Width};
+use kubeloupe_figures::picture::{Clip, Drawing, Group, Shape};
 use kubeloupe_formats::text::Lang;
 use serde_json::json;
 

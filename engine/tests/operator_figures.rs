@@ -4,8 +4,8 @@ use crate::common::sample;
 use crate::lesson_pictures::{groups, last_keyframe, texts};
 use crate::lesson_scenes::{array_items, compile};
 use crate::scripted_actors::{assert_right, captions, shown};
-use kubeloupe_engine::picture::{Point, Rect, text_width};
 use kubeloupe_engine::text::short_kind;
+use kubeloupe_figures::picture::{Point, Rect, text_width};
 use serde_json::Value;
 use std::path::Path;
 

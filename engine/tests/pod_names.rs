@@ -2,9 +2,9 @@
 
 use crate::upgrade::read_strictly;
 use kubeloupe_core::sim::internal::Random;
-use kubeloupe_engine::figure::Width;
-use kubeloupe_engine::lesson::Script;
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::figure::Width;
+use kubeloupe_figures::lesson::Script;
 use kubeloupe_formats::scenario::RunOptions;
 use kubeloupe_formats::scenario::internal::ScenarioRun;
 use kubeloupe_formats::scenario::pod_names::CreatedPod;

@@ -3,9 +3,9 @@
 use crate::scheduler::{ZONE, cluster, finish, workload};
 use crate::upgrade::read_strictly;
 use crate::zone_recordings::pods_by_app;
-use kubeloupe_engine::figure::Width;
 use kubeloupe_engine::kubectl;
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::figure::Width;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::scenario::internal::parse_duration;
 use kubeloupe_formats::text::Lang;

@@ -1,6 +1,6 @@
 //! A figure is published as it is written, apart from its Secrets and its files.
 
-use kubeloupe_engine::lesson::{Layouts, Script, inline_files, publish};
+use kubeloupe_figures::lesson::{Layouts, Script, inline_files, publish};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::privacy::{Disclosure, Filter};
 use kubeloupe_formats::text::Lang;

@@ -4,7 +4,7 @@ use crate::common::source;
 use crate::lesson_pictures::{last_keyframe, texts};
 use crate::lesson_scenes::{array_items, compile, plain_text};
 use expect_test::expect;
-use kubeloupe_engine::lesson::Script;
+use kubeloupe_figures::lesson::Script;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 

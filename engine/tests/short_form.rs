@@ -1,8 +1,8 @@
 //! Scenarios with `tree` and `steps`.
 
 use expect_test::expect;
-use kubeloupe_engine::lesson::{Lesson, LessonError, Script};
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::lesson::{Lesson, LessonError, Script};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
 use std::fs;
@@ -18,7 +18,7 @@ fn source(text: &str) -> Source<'_> {
 fn outline(text: &str) -> String {
     let lesson = Lesson::read(source(text)).unwrap_or_else(|error| panic!("{error}"));
     let events = lesson.variants[0].story.events();
-    let line = |step: &kubeloupe_engine::lesson::Step| {
+    let line = |step: &kubeloupe_figures::lesson::Step| {
         format!("{} {}\n", events[step.events[0]].time, step.text.plain(Lang::En))
     };
     lesson.steps.iter().map(line).collect()

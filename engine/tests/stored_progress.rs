@@ -2,7 +2,7 @@
 
 use crate::common::source;
 use crate::lesson_scenes::{array_items, compile};
-use kubeloupe_engine::lesson::publish;
+use kubeloupe_figures::lesson::publish;
 use kubeloupe_formats::privacy::{Disclosure, Filter};
 use serde_json::Value;
 use std::fs::{read_dir, read_to_string};

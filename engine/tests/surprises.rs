@@ -1,8 +1,8 @@
 //! Right outcomes that look like faults come with their reason, in the report of a run and in its steps.
 
 use crate::node_steps::report;
-use kubeloupe_engine::figure::{Story, StoryOptions};
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::figure::{Story, StoryOptions};
 use kubeloupe_formats::scenario::internal::ScenarioRun;
 use kubeloupe_formats::scenario::{RunOptions, Scenario};
 use kubeloupe_formats::text::Lang::En;

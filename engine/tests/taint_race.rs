@@ -1,7 +1,7 @@
 //! Figures in which most of a small zone fails, so that one node is tainted before the evictions stop (ND-4).
 
 use crate::common::source;
-use kubeloupe_engine::lesson::Script;
+use kubeloupe_figures::lesson::Script;
 use kubeloupe_formats::text::Lang;
 
 const SIX_OF_TEN_FAIL: &str = "tree: |

@@ -1,9 +1,9 @@
 //! Compares the meaning of figures with what each release made of them. See `tests/upgrade/README.md`.
 
 use crate::common::{sample, source};
-use kubeloupe_engine::figure::Width;
-use kubeloupe_engine::lesson::{Script, inline_files};
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::figure::Width;
+use kubeloupe_figures::lesson::{Script, inline_files};
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 use kubeloupe_formats::text::Lang;
 use regex_lite::Regex;

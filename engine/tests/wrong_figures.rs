@@ -4,7 +4,7 @@ use crate::common::source;
 use crate::lesson_scenes::compile;
 use crate::scripted_actors::{assert_right, captions, error, shown};
 use crate::upgrade::read_strictly;
-use kubeloupe_engine::lesson::{Script, is_lesson};
+use kubeloupe_figures::lesson::{Script, is_lesson};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};

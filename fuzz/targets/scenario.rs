@@ -1,8 +1,8 @@
 //! Reads a scenario or a lesson (a tutorial of the web app), and runs its first steps.
 #![no_main]
 
-use kubeloupe_engine::figure::Width;
-use kubeloupe_engine::lesson::{Lesson, inline_files, is_lesson};
+use kubeloupe_figures::figure::{Width};
+use kubeloupe_figures::lesson::{Lesson, inline_files, is_lesson};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, read_scenario};
 use kubeloupe_formats::scenario::internal::{ScenarioRun, read_tree};

@@ -6,7 +6,7 @@ use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::{Facts, List, Name, Object, ObjectKey, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sim::internal::Effects;
 use kubeloupe_core::sim::{Actor, Effect, Schedule, World};
-use kubeloupe_engine::lesson::LessonError;
+use kubeloupe_figures::lesson::LessonError;
 use kubeloupe_formats::manifest::new_world;
 use kubeloupe_formats::scenario::Scenario;
 use std::cell::{Ref, RefCell};

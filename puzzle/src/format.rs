@@ -1,7 +1,7 @@
 //! The file format of the `puzzle` section. The JSON Schema is generated from these types and their comments.
 
 use crate::failure::Failure;
-use kubeloupe_engine::lesson::Text;
+use kubeloupe_figures::lesson::Text;
 use serde::Deserialize;
 
 /// A string, or one for each language tag. It can contain `code`, *emphasis* and **strong**.

@@ -5,7 +5,7 @@ use crate::format::{Action, ChildStart, Hazard, Spec};
 use crate::moves::Move;
 use crate::state::State;
 use kubeloupe_core::object::Object;
-use kubeloupe_engine::lesson::LessonError;
+use kubeloupe_figures::lesson::LessonError;
 
 /// The number of hazards in one order, in addition to the level's own fault. An empty start, a taken name, a
 /// re-created object and separate watches do not count.

@@ -9,7 +9,7 @@ use crate::state::State;
 use crate::syntax::Vocabulary;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Object, ObjectMeta};
-use kubeloupe_engine::lesson::{LessonError, parse_at};
+use kubeloupe_figures::lesson::{LessonError, parse_at};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::internal::{ParsedScenario, has_section, locate, read_tree};

@@ -11,7 +11,7 @@ use crate::report::MoveEvent;
 use crate::search::{Scope, Search, SearchResult, Verdict};
 use crate::syntax::is_same_variant;
 use crate::trace::trace;
-use kubeloupe_engine::lesson::{Check, LessonError};
+use kubeloupe_figures::lesson::{Check, LessonError};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::scenario::internal::locate;
 use kubeloupe_formats::text::Lang;

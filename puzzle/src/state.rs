@@ -4,11 +4,10 @@
 use crate::cluster::Cluster;
 use crate::failure::Failure;
 use crate::format::ChildStart;
-use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::apiserver::{ApiServer, Create, Request, Response, Verb};
+use kubeloupe_core::apiserver::{ApiServer, Change, Create, Request, Response, Verb};
 use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::sim::Actor;
-use kubeloupe_engine::lesson::LessonError;
+use kubeloupe_figures::lesson::LessonError;
 use kubeloupe_formats::wire;
 use std::cell::OnceCell;
 use std::collections::VecDeque;

@@ -2,7 +2,7 @@
 
 use crate::format::ChildKind;
 use crate::program::{Condition, Exit, Line, MAX_LINES, Program, ReadSource, Statement, WriteMethod};
-use kubeloupe_engine::lesson::LessonError;
+use kubeloupe_figures::lesson::LessonError;
 use kubeloupe_formats::error::closest_match;
 use kubeloupe_formats::text::Lang;
 use std::mem::discriminant;

@@ -3,8 +3,7 @@
 
 use crate::support::data_path;
 use kubeloupe_core::apiserver::{Reason, Verb};
-use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::controllers::{ControllerId, ControllerSet};
 use kubeloupe_core::object::internal::ConditionMessage;
 use kubeloupe_core::object::{Facts, KindId, Name, NamespaceFacts, Object, ObjectKey, Time};
 use kubeloupe_core::sim::{

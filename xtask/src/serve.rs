@@ -21,9 +21,10 @@ use crate::{
 };
 
 /// The sources of the CLI.
-pub(crate) const CLI_SOURCES: [&str; 14] = [
+pub(crate) const CLI_SOURCES: [&str; 15] = [
     "locales",
     "engine",
+    "figures",
     "puzzle",
     "core",
     "yaml",

@@ -12,7 +12,7 @@ const COPIED_FILES: [&str; 3] = [
 ];
 
 /// The crates in the web app's WebAssembly module that have messages in `locales`.
-const CRATES_WITH_MESSAGES: [&str; 5] = ["formats", "engine", "puzzle", "web-lessons", "www"];
+const CRATES_WITH_MESSAGES: [&str; 6] = ["formats", "engine", "figures", "puzzle", "web-lessons", "www"];
 
 /// The name and content of each file.
 pub(crate) fn read_all(workspace: &Workspace) -> TaskResult<Vec<(&'static str, Vec<u8>)>> {

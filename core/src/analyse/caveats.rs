@@ -3,25 +3,22 @@
 use super::endangered_data::add_endangered_claims;
 use super::outages::{add_service_outages, may_recover, outages};
 use super::{Cascade, Impact, ObjectOutcome, Verdict};
-use crate::Set;
 use crate::analyse::limits;
 use crate::analyse::limits::{Changes, ReadinessChange, ServiceState, add_ons};
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
 use crate::controllers::reconcile::pods;
 use crate::controllers::reconcile::references::{Purpose, is_missing_config_map, required_objects};
-use crate::controllers::storage::disks;
-use crate::controllers::storage::volumes;
+use crate::controllers::storage::{disks, volumes};
 use crate::controllers::{
     ControllerSet, ReconcileContext, RetentionReason, operators, skips_reclaim_policy, stateful_set,
 };
 use crate::kubelet::startup;
 use crate::kubelet::startup::StartupBlocker;
-use crate::model::ControllerId;
-use crate::model::Rule;
+use crate::model::{ControllerId, Rule};
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey, PodPhase};
-use crate::scheduler;
 use crate::scheduler::{Cycle, FilterFailure, Shortage};
 use crate::sim::World;
+use crate::{Set, scheduler};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

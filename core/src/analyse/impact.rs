@@ -8,8 +8,7 @@ use super::{Baseline, Forecast, ForecastRun, ObjectOutcome, Outage, Reason, Verd
 use crate::Map;
 use crate::controllers::kinds::NAMESPACE;
 use crate::controllers::operators::is_operator_finalizer;
-use crate::model::DrainOptions;
-use crate::model::{Cluster, Rule};
+use crate::model::{Cluster, DrainOptions, Rule};
 use crate::object::{Name, ObjectKey};
 use crate::slices::{Job, RestartableJob, SLICE_STEPS, WorkBudget};
 use alloc::vec::Vec;

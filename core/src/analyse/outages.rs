@@ -1,14 +1,14 @@
 //! Finds what stops working after a deletion.
 
 use crate::Set;
-use crate::analyse::limits::AdmissionRisk;
-use crate::analyse::limits::{Changes, ServiceImpact, ServiceState, has_unsimulated_controller, workload_of};
+use crate::analyse::limits::{
+    AdmissionRisk, Changes, ServiceImpact, ServiceState, has_unsimulated_controller, workload_of,
+};
 use crate::controllers::admission::LIMIT_RANGE;
 use crate::controllers::admission::refusal::{Refusal, refusal};
 use crate::controllers::kinds::{CLAIM, DEPLOYMENT, JOB, POD, REPLICA_SET, SERVICE_ACCOUNT};
-use crate::controllers::reconcile::references;
 use crate::controllers::reconcile::references::{Purpose, WORKLOAD_KINDS};
-use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::reconcile::{placement, pods, references};
 use crate::controllers::services::routes;
 use crate::controllers::{ControllerSet, ReconcileContext, job, json_array, json_str};
 use crate::kubelet::startup::{StartupBlocker, startup_blocker};

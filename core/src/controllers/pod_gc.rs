@@ -4,8 +4,7 @@
 use super::reconcile::{placement, pods};
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler};
-use crate::model::ControllerId;
-use crate::model::{DeleteOptions, Rule};
+use crate::model::{ControllerId, DeleteOptions, Rule};
 use crate::object::{Duration, Name, ObjectKey};
 use alloc::vec::Vec;
 

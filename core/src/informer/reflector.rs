@@ -1,8 +1,7 @@
 //! A single informer, combining client-go's reflector, FIFO queue and store.
 
 use super::loss::LossFilter;
-use crate::model::EventLoss;
-use crate::model::{Change, InformerId, WatchEvent};
+use crate::model::{Change, EventLoss, InformerId, WatchEvent};
 use crate::object::{Duration, Object, ObjectKey, Time};
 use crate::versions::{Switch, Switches};
 use crate::{Map, Set};

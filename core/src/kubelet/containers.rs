@@ -4,10 +4,10 @@
 use super::program::{Behaviour, MISSING_IMAGE_ANNOTATION, marks_as_missing};
 use super::startup;
 use crate::controllers::job;
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
-use crate::controllers::reconcile::{placement, pods};
-use crate::model::ControllerId;
-use crate::model::{Actor, Rule, Verb};
+use crate::controllers::reconcile::{
+    ReconcileContext, Reconciler, json_array, json_str, kinds::*, placement, pods,
+};
+use crate::model::{Actor, ControllerId, Rule, Verb};
 use crate::object::{
     ConditionStatus, Duration, Facts, Name, Object, ObjectKey, PodCondition, PodFacts, PodPhase, Time,
 };

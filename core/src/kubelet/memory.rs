@@ -4,10 +4,8 @@
 use crate::apiserver::{Patch, Verb};
 use crate::controllers::eviction::MIRROR_ANNOTATION;
 use crate::controllers::interface::Controller;
-use crate::controllers::reconcile::{ReconcileContext, json_array};
-use crate::controllers::reconcile::{pods, resources};
-use crate::model::ControllerId;
-use crate::model::{Action, DueReason, Item, Rule};
+use crate::controllers::reconcile::{ReconcileContext, json_array, pods, resources};
+use crate::model::{Action, ControllerId, DueReason, Item, Rule};
 use crate::object::{
     ConditionStatus, Duration, Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time,
 };

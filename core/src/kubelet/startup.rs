@@ -1,10 +1,8 @@
 //! Decides whether a new pod becomes ready.
 
 use crate::controllers::reconcile::references::{Purpose, is_missing_config_map, required_objects};
-use crate::controllers::reconcile::{ReconcileContext, kinds::*};
-use crate::controllers::reconcile::{placement, pods};
-use crate::controllers::storage::disks;
-use crate::controllers::storage::volumes;
+use crate::controllers::reconcile::{ReconcileContext, kinds::*, placement, pods};
+use crate::controllers::storage::{disks, volumes};
 use crate::controllers::workloads::controller_of;
 use crate::object::{Name, Object};
 use crate::scheduler;

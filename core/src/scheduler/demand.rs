@@ -4,10 +4,8 @@
 use super::inter_pod_affinity::term_selects;
 use crate::controllers::reconcile::kinds::{NODE, POD};
 use crate::controllers::reconcile::placement::{matches_node_selector, pod_fits_node};
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
-use crate::controllers::reconcile::{pods, resources};
-use crate::controllers::storage::disks;
-use crate::controllers::storage::volumes;
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, pods, resources};
+use crate::controllers::storage::{disks, volumes};
 use crate::object::{List, Name, Object};
 use alloc::sync::Arc;
 use alloc::vec::Vec;

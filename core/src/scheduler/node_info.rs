@@ -2,10 +2,10 @@
 
 use super::REQUIRED;
 pub(super) use crate::controllers::reconcile::node_cache::{HostPort, NodeInfo, PodRules};
-use crate::controllers::reconcile::pods;
-use crate::controllers::reconcile::resources;
 use crate::controllers::reconcile::resources::Amounts;
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, values_at_path};
+use crate::controllers::reconcile::{
+    ReconcileContext, json_array, json_str, pods, resources, values_at_path,
+};
 use crate::object::{Name, Object, merge_fields};
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -3,8 +3,7 @@
 use super::node_info::{NodeInfo, PodRules};
 use super::{FilterFailure, MAX_SCORE};
 use crate::controllers::reconcile::kinds::{REPLICATION_CONTROLLER, SERVICE, STATEFUL_SET};
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
-use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, placement, pods};
 use crate::object::{Facts, LabelSelector, Name, Object};
 use crate::{Map, Set};
 use alloc::sync::Arc;

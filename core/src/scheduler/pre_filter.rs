@@ -1,8 +1,7 @@
 //! Decides whether the scheduler tries to find a node for a pod at all.
 
 use crate::controllers::reconcile::placement::pod_fits_node;
-use crate::controllers::reconcile::pods;
-use crate::controllers::reconcile::{ReconcileContext, kinds::NODE};
+use crate::controllers::reconcile::{ReconcileContext, kinds::NODE, pods};
 use crate::controllers::storage::{volume_matching, volumes};
 use crate::object::{Name, Object};
 

@@ -3,13 +3,11 @@
 use super::{
     Action, Actor, Agent, Call, Effect, Effects, Fault, InformerId, Rejected, Rule, Step, Watcher, World,
 };
-use crate::kubelet::containers;
-use crate::kubelet::startup;
 use crate::kubelet::startup::StartupBlocker;
+use crate::kubelet::{containers, startup};
 use crate::model::{ControllerId, GraphChange, NodeEffect, Request, Response};
 use crate::object::{Name, Time};
-use crate::sim::agents::Awaited;
-use crate::sim::agents::StartConstraints;
+use crate::sim::agents::{Awaited, StartConstraints};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 

@@ -6,8 +6,7 @@
 use super::discovery_state::discovery_fingerprint;
 use super::{DiscoveryState, DueReason, Effect, Effects, Rejected, Rule, Watcher, World};
 use crate::controllers::garbage_collector::{DeletableResources, Resource};
-use crate::model::ControllerId;
-use crate::model::{Cluster, RestMapper, ResyncOutcome};
+use crate::model::{Cluster, ControllerId, RestMapper, ResyncOutcome};
 use crate::object::{DiscoveryFailure, Time};
 
 /// The deletable resources that discovery reports now, each in its first served version whose discovery succeeds.

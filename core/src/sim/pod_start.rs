@@ -5,16 +5,13 @@ use super::{Effects, World};
 use crate::controllers::ReconcileContext;
 use crate::controllers::kinds::NODE;
 use crate::controllers::reconcile::{pods, references, resources};
-use crate::controllers::storage::disks;
-use crate::controllers::storage::volumes;
+use crate::controllers::storage::{disks, volumes};
 use crate::kubelet::{containers, startup};
-use crate::model::Agent;
-use crate::model::ControllerId;
+use crate::model::{Agent, ControllerId};
 use crate::object::{Name, Object, ObjectKey, Time};
 use crate::scheduler;
-use crate::scheduler::Placement;
 use crate::scheduler::{
-    Cycle, FilterFailure, MissingRequirement, ZoneSpread, has_volume_in_one_zone, zone_spread,
+    Cycle, FilterFailure, MissingRequirement, Placement, ZoneSpread, has_volume_in_one_zone, zone_spread,
 };
 use crate::sim::agents::Awaited;
 use alloc::vec::Vec;

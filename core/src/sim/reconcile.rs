@@ -3,8 +3,7 @@
 
 use super::{Actor, ControllerId, Effect, Effects, Gaps, World};
 use crate::Set;
-use crate::controllers::Plan;
-use crate::controllers::{ReconcileContext, kinds};
+use crate::controllers::{Plan, ReconcileContext, kinds};
 use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
 use crate::object::{DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason};
 use crate::sim::agents::Awaited;

@@ -1,7 +1,6 @@
 //! The rollouts that have not finished, and the pods that cannot start.
 
 use super::World;
-use crate::Map;
 use crate::controllers::kinds::{DAEMON_SET, POD, STATEFUL_SET};
 use crate::controllers::reconcile::pods;
 use crate::controllers::storage::volumes;
@@ -13,8 +12,8 @@ use crate::kubelet::containers;
 use crate::kubelet::startup::{StartupBlocker, startup_blocker};
 use crate::model::ControllerId;
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase};
-use crate::scheduler;
 use crate::scheduler::Shortage;
+use crate::{Map, scheduler};
 use alloc::vec::Vec;
 
 pub use crate::scheduler::{FilterFailure, MissingRequirement};

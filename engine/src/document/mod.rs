@@ -10,13 +10,15 @@ mod editor;
 mod history;
 pub mod initial;
 mod performance;
+mod positions;
 mod skipped;
 
 pub use action::{ACTOR_KEY, Operation, RunMoment, UserAction};
 pub use change_name::ChangeName;
 pub use editor::Editor;
-pub(crate) use history::UndoHistory;
+pub use history::UndoHistory;
 pub use performance::{ActionSource, Performance};
+pub use positions::Positions;
 pub use skipped::SkippedAction;
 
 use kubeloupe_core::object::{Duration, Time};
@@ -105,7 +107,7 @@ impl<S> Document<S> {
 }
 
 /// Reads a duration such as `1m`, or a number of seconds.
-pub(crate) fn read_duration(value: &Value) -> Option<Duration> {
+pub fn read_duration(value: &Value) -> Option<Duration> {
     match value {
         Value::String(text) => parse_duration(text),
         seconds => parse_duration(&format!("{seconds}s")),
@@ -113,6 +115,6 @@ pub(crate) fn read_duration(value: &Value) -> Option<Duration> {
 }
 
 /// The time of an entry of a scenario's `actions`.
-pub(crate) fn time_of(entry: &Value) -> Time {
+pub fn time_of(entry: &Value) -> Time {
     Time::START + read_duration(&entry["at"]).unwrap_or(Duration::ZERO)
 }

@@ -10,26 +10,26 @@ use kubeloupe_formats::scenario::Scenario;
 /// What a lesson or the workbench adds to a command's [`Context`].
 #[derive(Clone, Copy, Default)]
 pub struct Environment<'a> {
-    pub(crate) files: &'a [ManifestFile],
-    pub(crate) venue: Venue,
-    pub(crate) pace: Pace,
+    pub files: &'a [ManifestFile],
+    pub venue: Venue,
+    pub pace: Pace,
     /// The scenario that the world runs.
-    pub(crate) scenario: Option<&'a Scenario>,
+    pub scenario: Option<&'a Scenario>,
     /// The number of its actions that have been performed. The default is all up to the world's time.
-    pub(crate) done_actions: Option<usize>,
+    pub done_actions: Option<usize>,
     /// Whether `delete` and `drain` wait as in a terminal, because another command can follow.
-    pub(crate) blocks: bool,
+    pub blocks: bool,
     /// Whether `delete` waits until its objects are gone.
-    pub(crate) waits_for_deletion: bool,
+    pub waits_for_deletion: bool,
     /// How long `--watch` runs.
-    pub(crate) watch_time: Option<Duration>,
+    pub watch_time: Option<Duration>,
     /// Whether a field that the API server would refuse only gets a note. Released files have such commands.
-    pub(crate) accepts_invalid_fields: bool,
+    pub accepts_invalid_fields: bool,
 }
 
 /// Where commands are entered.
 #[derive(Clone, Copy, PartialEq, Default)]
-pub(crate) enum Venue {
+pub enum Venue {
     #[default]
     Library,
     Workbench,
@@ -39,7 +39,7 @@ pub(crate) enum Venue {
 
 /// How much time the controllers get between a change and the next line.
 #[derive(Clone, Copy, PartialEq, Default)]
-pub(crate) enum Pace {
+pub enum Pace {
     #[default]
     Stopped,
     OneSecond,

@@ -24,7 +24,7 @@ pub fn delete_command(cluster: &Cluster, key: ObjectKey, policy: Option<Policy>)
 }
 
 /// The command that removes one finalizer and keeps the others.
-pub(crate) fn remove_finalizer_command(cluster: &Cluster, object: &Object, finalizer: Name) -> String {
+pub fn remove_finalizer_command(cluster: &Cluster, object: &Object, finalizer: Name) -> String {
     let remaining_finalizers = object.meta.finalizers.iter().filter(|name| **name != finalizer);
     let remaining_finalizers: Value = remaining_finalizers
         .map(|name| cluster.names.text(*name))
@@ -94,7 +94,7 @@ pub fn patch_body(names: &Names, request: &Request) -> Option<Value> {
     Some(body)
 }
 
-pub(crate) fn patch_command(cluster: &Cluster, key: ObjectKey, patch_type: &str, body: &Value) -> String {
+pub fn patch_command(cluster: &Cluster, key: ObjectKey, patch_type: &str, body: &Value) -> String {
     format!(
         "kubectl patch {} --type={patch_type} -p {}",
         target_args(cluster, key),
@@ -102,7 +102,7 @@ pub(crate) fn patch_command(cluster: &Cluster, key: ObjectKey, patch_type: &str,
     )
 }
 
-pub(crate) fn target_args(cluster: &Cluster, key: ObjectKey) -> String {
+pub fn target_args(cluster: &Cluster, key: ObjectKey) -> String {
     let quote = |name| shell_word(cluster.names.text(name));
     let target = format!(
         "{} {}",

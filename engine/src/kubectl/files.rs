@@ -89,7 +89,7 @@ impl Files {
 }
 
 /// The objects of some documents and of their lists, without the values of Secrets.
-pub(crate) fn shareable_objects(mut tree: Value) -> Vec<Value> {
+pub fn shareable_objects(mut tree: Value) -> Vec<Value> {
     match tree {
         Value::Null => Vec::new(),
         Value::Array(items) => items.into_iter().flat_map(shareable_objects).collect(),

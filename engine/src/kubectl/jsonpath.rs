@@ -80,7 +80,7 @@ impl<'t> Template<'t> {
 }
 
 /// The values at a path such as `.spec.taints[*].key`. A path that does not fit the document selects nothing.
-pub(crate) fn find<'v>(document: &'v Value, path: &str) -> Vec<&'v Value> {
+pub fn find<'v>(document: &'v Value, path: &str) -> Vec<&'v Value> {
     let steps = Parser(path).path(true);
     steps
         .and_then(|steps| select(&steps, document).ok())

@@ -58,12 +58,6 @@ mod text_filters;
 mod wait;
 mod watch;
 
-pub(crate) use equivalent::remove_finalizer_command;
-pub(crate) use equivalent::{patch_command, target_args};
-pub(crate) use {
-    describe::selector_text, files::shareable_objects, jsonpath::find as find_path, shell::files_read,
-};
-
 use args::{Args, Verb};
 use client::Client;
 use kubeloupe_core::sim::World;
@@ -71,17 +65,22 @@ use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 
-pub(crate) use environment::{Pace, Venue};
 pub(crate) use internal::*;
 
 #[doc(hidden)]
 pub mod internal {
     pub use super::complete::{Completion, complete};
+    pub use super::describe::selector_text;
     pub use super::documents::ManifestFile;
     pub use super::environment::{Environment, default_namespace, reply};
+    pub use super::environment::{Pace, Venue};
     pub use super::equivalent::{delete_command, equivalent_command, patch_body};
+    pub use super::equivalent::{patch_command, remove_finalizer_command, target_args};
     pub use super::files::Files;
+    pub use super::files::shareable_objects;
+    pub use super::jsonpath::find as find_path;
     pub use super::reply::{Editor, LogEntry, Reply, TypedCommand};
+    pub use super::shell::files_read;
     pub use super::shell::{Input, Shell};
 }
 
@@ -135,7 +134,8 @@ pub fn run(context: Context<'_>, line: &str) -> Outcome {
 }
 
 /// What `kubectl get -o jsonpath={.PATH}` prints for an object. It is empty if the path selects nothing.
-pub(crate) fn field_text(
+#[doc(hidden)]
+pub fn field_text(
     world: &World,
     epoch: Epoch,
     object: &kubeloupe_core::object::Object,

@@ -31,7 +31,7 @@ pub struct Reply {
     pub(super) ends_with_wait: bool,
     pub(super) broken_image: Option<ImageChange>,
     /// Those of the notes that are about the fields of a manifest.
-    pub(crate) remarks: Vec<Remark>,
+    pub remarks: Vec<Remark>,
 }
 
 /// A command that has sent requests. Its words can have values that the requests lack, such as those of a Secret.
@@ -44,7 +44,7 @@ pub struct TypedCommand {
 
 impl TypedCommand {
     /// The files that it reads.
-    pub(crate) fn file_names(&self) -> impl Iterator<Item = &str> {
+    pub fn file_names(&self) -> impl Iterator<Item = &str> {
         const FLAGS: [&str; 5] = [
             "-f",
             "--filename",
@@ -67,7 +67,7 @@ impl TypedCommand {
 
 /// A line of input with its result.
 #[derive(Clone, PartialEq, Debug, Default, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(any(test, feature = "typescript"), derive(ts_rs::TS))]
 pub struct LogEntry {
     pub command: String,
     pub text: String,
@@ -82,7 +82,7 @@ pub struct LogEntry {
 
 /// A button below the result of a command.
 #[derive(Clone, PartialEq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(any(test, feature = "typescript"), derive(ts_rs::TS))]
 pub(super) struct Offer {
     pub(super) id: usize,
     pub(super) label: String,
@@ -90,7 +90,7 @@ pub(super) struct Offer {
 
 /// The text for a command that reads one.
 #[derive(Clone, PartialEq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(any(test, feature = "typescript"), derive(ts_rs::TS))]
 pub struct Editor {
     pub text: String,
     /// The line that has an error.
@@ -99,7 +99,7 @@ pub struct Editor {
 }
 
 impl LogEntry {
-    pub(crate) fn of(command: &str, outcome: &Outcome) -> Self {
+    pub fn of(command: &str, outcome: &Outcome) -> Self {
         LogEntry {
             command: command.to_owned(),
             text: outcome.output.clone(),
@@ -121,7 +121,7 @@ impl LogEntry {
 }
 
 impl Reply {
-    pub(crate) fn of_entries(entries: Vec<LogEntry>) -> Self {
+    pub fn of_entries(entries: Vec<LogEntry>) -> Self {
         let mut all = LogEntry::default();
         entries.iter().for_each(|entry| all.append(entry.clone()));
         let outcome = Outcome {
@@ -161,7 +161,7 @@ impl Reply {
     }
 
     /// Makes a request for a text a failure, for a caller that has no text box.
-    pub(crate) fn without_question(mut self, lang: Lang) -> Self {
+    pub fn without_question(mut self, lang: Lang) -> Self {
         if self.editor.take().is_some() && !self.outcome.failed {
             self.outcome.failed = true;
             self.add_note(tr!(lang, kubectl_needs_text));

@@ -4,10 +4,13 @@ mod deletion;
 pub mod events;
 pub mod expectations;
 pub mod nodes;
+mod pod_symbol;
+
 use self::Lens::{Deletion, Expectations, Hash, Nodes};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
+pub use pod_symbol::PodSymbol;
 
 /// One of the app's views of a cluster. Each has its own route, such as `#/nodes`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

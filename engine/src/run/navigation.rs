@@ -146,3 +146,18 @@ impl<R: Recorder> Run<R> {
         })
     }
 }
+
+#[doc(hidden)]
+impl<R: Recorder> Run<R> {
+    /// The step that led to the current position, as a recorder receives it.
+    pub fn last_step(&self) -> Option<crate::RecordedStep<'_>> {
+        Some(crate::RecordedStep {
+            title: self.titles().at(self.position()),
+            branch: self.branch(),
+            position: self.position(),
+            world: self.world(),
+            action: self.last_action()?,
+            effects: self.effects(),
+        })
+    }
+}

@@ -6,5 +6,4 @@ mod time;
 
 pub use kinds::short_kind;
 pub use shorten::{short_uid, shorten};
-pub(crate) use time::format_countdown;
-pub use time::{format_clock, format_duration, format_time};
+pub use time::{format_clock, format_countdown, format_duration, format_time};

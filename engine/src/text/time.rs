@@ -50,7 +50,7 @@ pub fn format_duration(lang: Lang, duration: Duration) -> String {
 }
 
 /// Formats the rest of a wait: in whole seconds, unless less than one is left.
-pub(crate) fn format_countdown(lang: Lang, rest: Duration) -> String {
+pub fn format_countdown(lang: Lang, rest: Duration) -> String {
     let rounded = Duration(rest.0.saturating_add(SECOND / 2) / SECOND * SECOND);
     format_duration(lang, if rest.0 < SECOND { rest } else { rounded })
 }

@@ -5,10 +5,9 @@ use super::{
     Watcher,
 };
 use kubeloupe_core::apiserver::WatchEvent;
-use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::garbage_collector::{Identity, Node, NodeId};
 use kubeloupe_core::controllers::internal::kinds::{CLAIM, VOLUME};
-use kubeloupe_core::controllers::workloads;
+use kubeloupe_core::controllers::{ControllerId, workloads};
 use kubeloupe_core::informer;
 use kubeloupe_core::object::{Facts, Name, Time};
 use kubeloupe_core::queue::{QueueKey, WorkQueue};

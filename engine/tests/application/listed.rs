@@ -3,8 +3,8 @@
 use super::{REPORTS, assert_says, case};
 use crate::common::source;
 use crate::scheduler::workload;
-use kubeloupe_engine::lesson::{Script, for_run, inline_files};
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::lesson::{Script, for_run, inline_files};
 use kubeloupe_formats::scenario::application::pack_folder;
 use kubeloupe_formats::scenario::internal::ScenarioRun;
 use kubeloupe_formats::scenario::{RunOptions, read_scenario};

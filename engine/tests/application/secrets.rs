@@ -1,7 +1,7 @@
 use super::{assert_says, case, notes, open};
 use crate::common::source;
 use crate::scheduler::{workload, yaml};
-use kubeloupe_engine::lesson::inline_files;
+use kubeloupe_figures::lesson::inline_files;
 use kubeloupe_formats::manifest::redact_secret;
 
 const VALUE: &str = "made-up-305";

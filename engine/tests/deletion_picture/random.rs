@@ -4,10 +4,10 @@
 use super::{DESKTOP, PHONE, TestRun, boxes, config_map, object};
 use crate::common::sample;
 use crate::pictures::legibility::assert_text_is_clear;
-use kubeloupe_engine::figure::{
+use kubeloupe_figures::figure::{
     Arrangement, DeletionPicture, Forecast, Overlays, Playback, Positions, Scope, Viewport,
 };
-use kubeloupe_engine::picture::Point;
+use kubeloupe_figures::picture::Point;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

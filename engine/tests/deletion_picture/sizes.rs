@@ -2,8 +2,8 @@
 
 use super::random::{LARGE, SHORT};
 use super::{DESKTOP, PHONE, TestRun, boxes, config_map, object, owner_with_pods, texts};
-use kubeloupe_engine::figure::Viewport;
-use kubeloupe_engine::picture::{Point, Rect, Shape};
+use kubeloupe_figures::figure::Viewport;
+use kubeloupe_figures::picture::{Point, Rect, Shape};
 
 #[test]
 fn boxes_and_the_collector_grow_with_a_large_stage() {

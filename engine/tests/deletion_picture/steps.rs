@@ -3,7 +3,7 @@
 use super::{Example, KeySteps, Run, TestRun, config_map, object, owner_with_pods, run_to_end};
 use expect_test::expect;
 use kubeloupe_core::sim::Actor;
-use kubeloupe_engine::figure::{Overlays, Playback};
+use kubeloupe_figures::figure::{Overlays, Playback};
 use kubeloupe_formats::text::Lang;
 use serde_json::json;
 

@@ -4,10 +4,9 @@ use super::Shell;
 use crate::challenge_routes::start_built_in;
 use crate::common::source;
 use crate::lesson_challenges::play;
-use kubeloupe_engine::kubectl::internal::Environment;
-use kubeloupe_engine::kubectl::internal::Input;
+use kubeloupe_engine::kubectl::internal::{Environment, Input};
 use kubeloupe_engine::kubectl::{self};
-use kubeloupe_engine::lesson::{Script, inline_files};
+use kubeloupe_figures::lesson::{Script, inline_files};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 

@@ -6,9 +6,9 @@ use kubeloupe_core::object::{Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Actor, World};
 use kubeloupe_engine::Run;
 use kubeloupe_engine::document::{Operation, UserAction};
-use kubeloupe_engine::figure::{DeletionPicture, Overlays, Playback, Scope, Step, desired_replicas};
 use kubeloupe_engine::lenses::events::KeySteps;
-use kubeloupe_engine::picture::{Drawing, Group, Point, Shape};
+use kubeloupe_figures::figure::{DeletionPicture, Overlays, Playback, Scope, Step, desired_replicas};
+use kubeloupe_figures::picture::{Drawing, Group, Point, Shape};
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! What every drawing must satisfy. Text is measured with the painter's estimate, and so without a font.
 
-use kubeloupe_engine::picture::{Anchor, Drawing, Rect, Shape, text_width};
+use kubeloupe_figures::picture::{Anchor, Drawing, Rect, Shape, text_width};
 use std::collections::{BTreeMap, BTreeSet};
 
 const STATES: [&str; 9] = [

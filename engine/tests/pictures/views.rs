@@ -5,11 +5,11 @@ use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, PodPhase, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::document::{Operation, UserAction};
-use kubeloupe_engine::figure::{ExpectationsPicture, FigureError, Story, Width, ZonePicture};
 use kubeloupe_engine::lenses::Lens;
 use kubeloupe_engine::lenses::expectations::{Recording, Scene, caption, key_positions};
 use kubeloupe_engine::lenses::nodes::{NodeRecorder, NodeReport, Roster};
-use kubeloupe_engine::picture::Drawing;
+use kubeloupe_figures::figure::{ExpectationsPicture, FigureError, Story, Width, ZonePicture};
+use kubeloupe_figures::picture::Drawing;
 use kubeloupe_formats::text::Lang;
 use serde_json::json;
 

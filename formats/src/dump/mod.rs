@@ -34,8 +34,7 @@ pub use crate::error::imported::ImportNote;
 pub use crate::wire::epoch::Epoch;
 pub use note::Note;
 
-pub(crate) use accumulator::Accumulator;
-pub(crate) use accumulator::NameGenerator;
+pub(crate) use accumulator::{Accumulator, NameGenerator};
 pub(crate) use allow_list::is_custom_group;
 pub(crate) use assemble::{AssembledObjects, assemble};
 pub(crate) use bundle::resource_from_bundle_path;

@@ -1,6 +1,5 @@
 use crate::error::imported::ImportNote;
-use crate::error::{LoadError, Place, Problem};
-use crate::error::{Warning, WarningKind};
+use crate::error::{LoadError, Place, Problem, Warning, WarningKind};
 use crate::input::source::FileSkipReason;
 use kubeloupe_core::object::{KindId, Name, ObjectKey};
 use kubeloupe_core::versions::{Gate, Switch};

@@ -2,8 +2,9 @@
 
 use crate::catalogue::Lang;
 use crate::error::imported::MAX_MANIFEST_BYTES;
-use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
-use crate::error::{MAX_TREE_DEPTH, MAX_TREE_LINES, MAX_TREE_OBJECTS};
+use crate::error::{
+    Expected, Found, LoadError, MAX_TREE_DEPTH, MAX_TREE_LINES, MAX_TREE_OBJECTS, Place, Problem, Vocabulary,
+};
 use crate::limits::Limit;
 use kubeloupe_core::versions::internal::GateState;
 use kubeloupe_core::versions::{Gate, GateError};

@@ -1,12 +1,11 @@
 //! Loads a dump into a simulated cluster on which deletions can be forecast.
 
 use super::target::{TargetError, resolve};
-use crate::LoadError;
-use crate::Source;
 use crate::dump::{Dump, Note, Options, read_dump};
 use crate::snapshot::Snapshot;
 use crate::versions::version_choice::older_minor_note;
 use crate::wire::epoch::Epoch;
+use crate::{LoadError, Source};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::internal::{Baseline, Forecast, ForecastLimits, ForecastQuery, ForecastRun};

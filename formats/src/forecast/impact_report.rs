@@ -6,8 +6,7 @@ use super::report::{ForecastReport, ObjectReport, Report, object_reports, policy
 use super::summary::{Summary, assumptions, warnings};
 use crate::text::Lang;
 use crate::text::skipped_input::SkippedInput;
-use crate::wire::json::serialize_sorted_map;
-use crate::wire::json::to_json;
+use crate::wire::json::{serialize_sorted_map, to_json};
 use kubeloupe_core::analyse::internal::{Impact, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Object;

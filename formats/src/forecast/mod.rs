@@ -36,8 +36,9 @@ pub use forecaster::{Forecaster, Preparation};
 pub(crate) use gitops::describe_caveat as describe_gitops;
 #[cfg(test)]
 pub(crate) use report::ForecastReport;
-pub(crate) use report::{ExplanationStepReport, ObjectReport, forecast_report};
-pub(crate) use report::{explanation_step_report, outcome_id};
+pub(crate) use report::{
+    ExplanationStepReport, ObjectReport, explanation_step_report, forecast_report, outcome_id,
+};
 pub use target::{TargetError, describe_target_error};
 
 pub(crate) use internal::*;

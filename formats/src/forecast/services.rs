@@ -4,8 +4,7 @@ use super::drains::display_names;
 use super::tree::format_rounded_time;
 use crate::text::Lang;
 use crate::wire::reference::key_display_name;
-use kubeloupe_core::analyse::internal::Impact;
-use kubeloupe_core::analyse::internal::{ServiceImpact, ServiceState};
+use kubeloupe_core::analyse::internal::{Impact, ServiceImpact, ServiceState};
 use kubeloupe_core::object::{Duration, Time};
 use serde::Serialize;
 

@@ -1,8 +1,7 @@
 //! Reads the manifests of initial objects.
 
-use super::omit_empty;
 use super::stored::to_text;
-use super::without_defaults;
+use super::{omit_empty, without_defaults};
 use crate::dump::{
     Accumulator, Draft, DraftFacts, NameGenerator, draft_to_object, intern_draft_fields, read_listed_file,
 };

@@ -5,8 +5,7 @@ use crate::wire::reference::ObjectRef;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::node_lifecycle::{NodeAction, NodeChoice, NodeFault, ZoneOrder};
 use kubeloupe_core::object::Name;
-use kubeloupe_core::sim::EventLoss;
-use kubeloupe_core::sim::{Action, Agent, Fault, InformerId, QueueName, Watcher, WorkerId};
+use kubeloupe_core::sim::{Action, Agent, EventLoss, Fault, InformerId, QueueName, Watcher, WorkerId};
 
 pub(super) fn describe_action(cluster: &Cluster, action: &Action) -> String {
     let text = |name: Name| cluster.names.text(name);

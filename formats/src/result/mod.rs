@@ -23,15 +23,13 @@ pub use call::{CallResult, Preconditions, actor_id};
 pub use event::EventResult;
 pub use expectation::ExpectationResult;
 pub use metrics::MetricsResult;
-pub(crate) use namespace::NamespaceResult;
+pub(crate) use namespace::{NamespaceResult, NamespaceSyncRecorder};
 pub(crate) use rejection::RejectionResult;
 
-pub(crate) use namespace::NamespaceSyncRecorder;
-pub(crate) use nodes::NodeResult;
 pub use nodes::ZoneResult;
+pub(crate) use nodes::{NodeResult, node_results, zone_result};
 pub use object::ObjectResult;
 pub use scenario::ScenarioResult;
 pub use step::StepResult;
 
-pub(crate) use nodes::{node_results, zone_result};
 pub(crate) use scenario::scenario_result;

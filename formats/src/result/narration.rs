@@ -7,8 +7,7 @@ use crate::wire::reference::{identity_display_name, object_display_name};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::object::{Name, Time};
-use kubeloupe_core::sim::Decision;
-use kubeloupe_core::sim::{Effect, World};
+use kubeloupe_core::sim::{Decision, Effect, World};
 use serde_json::{Value, json};
 
 #[derive(Clone, Debug, Default)]

@@ -1,8 +1,7 @@
 use super::action::describe_action;
 use super::call::actor_id;
 use crate::text::{Lang, node_effect_id, sentence, workload_key};
-use crate::wire::reference::ObjectRef;
-use crate::wire::reference::identity_display_name;
+use crate::wire::reference::{ObjectRef, identity_display_name};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Effect, Item};

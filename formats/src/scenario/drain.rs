@@ -1,8 +1,7 @@
 //! The actions that drain a node and set a pod's memory use.
 
 use super::action::{DraftPatch, DraftTarget, DraftVerb};
-use super::derive::{Record, readers};
-use super::derive::{with_context, wrong_type};
+use super::derive::{Record, readers, with_context, wrong_type};
 use super::fields::{
     GoDuration, Interned, OptionalBool, OptionalInteger, Scalar, first_empty_field, invalid_value,
     read_with_parser,
@@ -12,8 +11,7 @@ use crate::input::selector::Selector;
 use crate::input::{ReadError, Seed, Token};
 use kubeloupe_core::hash::internal::Quantity;
 use kubeloupe_core::object::{Duration, Name};
-use kubeloupe_core::sim::Command;
-use kubeloupe_core::sim::DrainOptions;
+use kubeloupe_core::sim::{Command, DrainOptions};
 use serde::Deserialize;
 use serde_json::json;
 

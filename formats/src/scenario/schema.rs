@@ -75,7 +75,7 @@ pub(super) enum ScenarioField {
     /// This and `steps` are expanded into other fields.
     Tree(serde::de::IgnoredAny),
     Steps(serde::de::IgnoredAny),
-    /// Read by `kubeloupe_engine::lesson`.
+    /// Read by `kubeloupe_figures::lesson`.
     Lesson(serde::de::IgnoredAny),
     /// Read by `kubeloupe_puzzle`.
     Puzzle(serde::de::IgnoredAny),

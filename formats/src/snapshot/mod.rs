@@ -20,9 +20,8 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::apiserver::internal::FailingRequest;
 use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::object::{KindId, Name, Object};
-use kubeloupe_core::sim::Knowledge;
 use kubeloupe_core::sim::internal::Gaps;
-use kubeloupe_core::sim::{Config, World};
+use kubeloupe_core::sim::{Config, Knowledge, World};
 use kubeloupe_core::slices::{WorkBudget, run_to_completion};
 use std::sync::Arc;
 

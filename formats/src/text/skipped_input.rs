@@ -1,12 +1,10 @@
 //! Skipped input, as the JSON reports list it.
 
 use crate::catalogue::Lang;
-use crate::dump::Note;
-use crate::dump::Skipped;
-use crate::error::Warning;
-use crate::error::WarningKind;
+use crate::dump::{Note, Skipped};
 use crate::error::imported::{Defect, ImportNote};
 use crate::error::message::describe_error;
+use crate::error::{Warning, WarningKind};
 use crate::text::describe_note;
 use crate::wire::json::to_json;
 use kubeloupe_core::apiserver::Cluster;

@@ -4,10 +4,8 @@ use super::Operation;
 use crate::survival::format_wait;
 use crate::text::{Lang, zone_name};
 use kubeloupe_core::controllers::node_lifecycle::NodeFault;
-use kubeloupe_core::object::DiscoveryFailure;
-use kubeloupe_core::object::{Duration, Name, ObjectKey};
-use kubeloupe_core::sim::EventLoss;
-use kubeloupe_core::sim::{Fault, World};
+use kubeloupe_core::object::{DiscoveryFailure, Duration, Name, ObjectKey};
+use kubeloupe_core::sim::{EventLoss, Fault, World};
 
 pub(super) fn with_value(verb: &'static str, value: impl ToString) -> Operation {
     Operation {

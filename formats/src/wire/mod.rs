@@ -32,9 +32,10 @@ pub use object_json::{kind_declaration, object_json, object_metadata_json};
 pub use patch::read_patch;
 pub use request::{read_delete_options, read_request, resolve_kind};
 pub use status::status;
-pub(crate) use template::TemplateHasher;
-pub(crate) use template::without_hash_label;
 pub use template::{HashedTemplate, hash_template, read_template, to_hashable_value};
-pub(crate) use workload::{MINOR_KEY, selector_matches, with_deployment_defaults};
+pub(crate) use template::{TemplateHasher, without_hash_label};
+pub(crate) use workload::{
+    MINOR_KEY, check_workload, is_workload_annotation, keep_template, selector_matches,
+    with_deployment_defaults, workload_facts,
+};
 pub use workload::{WorkloadReader, conditions, read_deployment, read_pod, read_replica_set, selector};
-pub(crate) use workload::{check_workload, is_workload_annotation, keep_template, workload_facts};

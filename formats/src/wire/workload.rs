@@ -13,14 +13,12 @@ use super::{WireError, WireProblem};
 use crate::wire::epoch::Epoch;
 use crate::wire::workload_message::condition_message;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::internal::Contents;
-use kubeloupe_core::object::internal::Message;
+use kubeloupe_core::object::internal::{Contents, Message};
 use kubeloupe_core::object::{
-    ConditionStatus, DeploymentFacts, DeploymentSpec, DeploymentStatus, Expression, IntOrPercent,
-    LabelSelector, List, Name, Names, Operator, PodCondition, PodDetail, PodFacts, ReplicaSetFacts,
-    ReplicaSetSpec, ReplicaSetStatus, Strategy, StrategyKind, Time, WorkloadCondition,
+    ConditionStatus, DeploymentFacts, DeploymentSpec, DeploymentStatus, Expression, Facts, IntOrPercent,
+    KindId, Kinds, LabelSelector, List, Name, Names, Operator, PodCondition, PodDetail, PodFacts,
+    ReplicaSetFacts, ReplicaSetSpec, ReplicaSetStatus, Strategy, StrategyKind, Time, WorkloadCondition,
 };
-use kubeloupe_core::object::{Facts, KindId, Kinds};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Map, Value, json};
 use std::sync::Arc;

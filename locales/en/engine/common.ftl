@@ -3,7 +3,6 @@ app_view_nodes = Nodes
 app_view_expectations = Expectations
 app_view_hash = Template hash
 duration_milliseconds = { $value } ms
-duration_seconds = { $value } s
 duration_minutes = { $value } min
 duration_minutes_seconds = { $minutes } min { $seconds } s
 duration_hours_minutes = { $hours } h { $minutes } min

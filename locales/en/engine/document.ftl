@@ -11,7 +11,6 @@ undo_name = rename { $name }
 undo_move = move { $name }
 undo_tidy = tidy the picture
 
-
 invalid_object_count = The editor supports at most { $limit } objects.
 invalid_length = A name, label or finalizer can have at most { $limit } bytes.
 invalid_label_count = The editor supports at most { $limit } labels per object.

@@ -1,5 +1,4 @@
 event_start = This is the cluster before anything changes.
-event_sentences = { $first } { $second }
 event_object_and_others =
     { $count ->
         [one] { $object } and 1 other object
@@ -271,13 +270,11 @@ event_end_created =
         [one] 1 object was created.
        *[other] { $count } objects were created.
     }
-event_end_failing = Pod { $name } stays in { $status }, and is not ready.
 event_end_terminating =
     { $stuck ->
         [yes] { $object } is stuck in Terminating.
        *[no] The run ends while { $object } is still Terminating.
     }
-event_end_controller_disabled = { $blocker } waits for the controller { $controller }, which is switched off. To run it, add it to the setting "controllers".
 event_end_unavailable_api =
     { $count ->
         [0] API discovery fails for { $api }, so the content of { $blocker } cannot be listed.

@@ -89,7 +89,6 @@ shell_paste_file = There is no file { $name } yet. Paste its content here. You c
 shell_figure_file = A figure downloads nothing. Save the file in the figure's folder, name it without a variable, and build the figure with the CLI or a site generator. Otherwise, use -f - with a here-document.
 shell_no_network = { $command } is not simulated, because there is no network. To call the API, use kubectl get TYPE NAME -o json, or kubectl delete TYPE NAME --cascade=background|foreground|orphan. To use a manifest from a URL, enter kubectl apply -f URL, and paste it.
 shell_no_text_tool = { $command } is not simulated. Select fields with -o jsonpath, or change a file with vi FILE.
-shell_taken_literally = This command has an unset variable or other shell syntax that cannot be expanded, so it was taken as text. A real shell would expand it. Set the variable, put the text in single quotes, or write <<'EOF'.
 kubectl_one_cluster = The simulation has one cluster and one user, so a context only chooses a namespace.
 kubectl_containers_not_kept = A dump does not keep the containers of a Pod template. Use kubectl patch to change one.
 shell_maybe_output = "{ $word }" is not a command. If this line is sample output, paste only the commands.

@@ -4,7 +4,6 @@ node_step_number = { $more ->
     [yes] { $count } more
    *[no] { $count }
     }
-node_step_sentence = { $title }.
 node_step_title = { $title ->
     [budget-restored] Budget { $name } has enough ready Pods
     [deadline-kept] { $count ->

@@ -3,7 +3,6 @@ app_view_nodes = 节点
 app_view_expectations = 预期
 app_view_hash = 模板哈希
 duration_milliseconds = { $value } 毫秒
-duration_seconds = { $value } 秒
 duration_minutes = { $value } 分钟
 duration_minutes_seconds = { $minutes } 分 { $seconds } 秒
 duration_hours_minutes = { $hours } 小时 { $minutes } 分

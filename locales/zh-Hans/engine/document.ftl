@@ -11,7 +11,6 @@ undo_name = 重命名 { $name }
 undo_move = 移动 { $name }
 undo_tidy = 整理图形
 
-
 invalid_object_count = 编辑器最多支持 { $limit } 个对象。
 invalid_length = 名称、标签或 finalizer 最长为 { $limit } 字节。
 invalid_label_count = 编辑器中每个对象最多有 { $limit } 个标签。

@@ -1,5 +1,4 @@
 event_start = 这是发生任何变化之前的集群。
-event_sentences = { $first }{ $second }
 event_object_and_others = { $object }（及另外 { $count } 个对象）
 event_pod_and_others = { $object }（及另外 { $count } 个 Pod）
 
@@ -227,13 +226,11 @@ event_end_removed =
 event_end_volumes = { $count } 个卷的数据已丢失。
 event_end_orphaned = { $count } 个对象失去了属主，但仍然存在。
 event_end_created = 新建了 { $count } 个对象。
-event_end_failing = Pod { $name } 一直处于 { $status } 状态，没有就绪。
 event_end_terminating =
     { $stuck ->
         [yes] { $object } 卡在 Terminating 状态。
        *[no] 运行结束时，{ $object } 仍处于 Terminating 状态。
     }
-event_end_controller_disabled = { $blocker } 在等待控制器 { $controller }，而它已被关闭。要运行它，请把它加入 "controllers" 设置。
 event_end_unavailable_api =
     { $count ->
         [0] { $api } 的 API 发现失败，因此无法列出 { $blocker } 的内容。

@@ -85,7 +85,6 @@ shell_paste_file = 还没有文件 { $name }。请在此粘贴它的内容。之
 shell_figure_file = 图示不会下载任何内容。请把文件保存在图示所在的文件夹中，不用变量直接写出文件名，并用 CLI 或站点生成器构建图示。也可以使用 -f - 和 here-document。
 shell_no_network = 这里没有网络，因此不模拟 { $command }。若要调用 API，请使用 kubectl get TYPE NAME -o json 或 kubectl delete TYPE NAME --cascade=background|foreground|orphan。若要使用某个 URL 的清单，请输入 kubectl apply -f URL，然后粘贴清单。
 shell_no_text_tool = 不模拟 { $command }。请用 -o jsonpath 选择字段，或用 vi FILE 修改文件。
-shell_taken_literally = 这条命令含有未设置的变量或其他无法展开的 shell 语法，因此被当作文本。真实的 shell 会展开它。请设置该变量、给文本加上单引号，或写成 <<'EOF'。
 kubectl_one_cluster = 模拟中只有一个集群和一个用户，因此上下文只用于选择命名空间。
 kubectl_containers_not_kept = 转储不保留 Pod 模板中的容器。请用 kubectl patch 修改容器。
 shell_maybe_output = “{ $word }”不是命令。如果这一行是示例输出，请只粘贴命令。

@@ -4,7 +4,6 @@ node_step_number = { $more ->
     [yes] 又有 { $count }
    *[no] { $count }
     }
-node_step_sentence = { $title }。
 node_step_title = { $title ->
     [budget-restored] 预算 { $name } 有了足够的就绪 Pod
     [deadline-kept] { $count ->

@@ -6,8 +6,8 @@ use crate::program::Statement;
 use crate::report::{LineResult, MoveEvent, MoveReport};
 use crate::state::State;
 use kubeloupe_core::apiserver::Verb;
-use kubeloupe_engine::picture::symbols::{Pill, REFUSAL, REQUEST};
-use kubeloupe_engine::picture::{Drawing, Rect};
+use kubeloupe_figures::picture::symbols::{Pill, REFUSAL, REQUEST};
+use kubeloupe_figures::picture::{Drawing, Rect};
 
 /// A badge that shows a request on its target.
 pub(super) struct RequestBadge {

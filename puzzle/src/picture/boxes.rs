@@ -6,8 +6,8 @@ use crate::game::Game;
 use crate::program::{Condition, Statement};
 use crate::state::{ObjectSnapshot, State};
 use kubeloupe_core::object::ObjectKey;
-use kubeloupe_engine::picture::symbols::{ObjectSymbol, StateLabel, centred_line, draw_finalizer};
-use kubeloupe_engine::picture::{Group, Ink, Pen, Rect, Tone, fit, text_width};
+use kubeloupe_figures::picture::symbols::{ObjectSymbol, StateLabel, centred_line, draw_finalizer};
+use kubeloupe_figures::picture::{Group, Ink, Pen, Rect, Tone, fit, text_width};
 use kubeloupe_formats::text::Lang;
 
 /// The box that shows an object or a bucket.

@@ -1,7 +1,7 @@
 //! Where the parts of the picture are. Nothing here depends on the state, so the parts stay in place during a run.
 
-use kubeloupe_engine::picture::symbols::BoxMetrics;
-use kubeloupe_engine::picture::{Point, Rect};
+use kubeloupe_figures::picture::symbols::BoxMetrics;
+use kubeloupe_figures::picture::{Point, Rect};
 use serde::Deserialize;
 
 /// Below this width, the cloud panel and the watch events are placed below the API server and cache panels.

@@ -12,10 +12,10 @@ use crate::report::MoveReport;
 use crate::state::{ObjectSnapshot, State};
 use boxes::{Card, StyledText};
 use kubeloupe_core::object::{Object, Time};
-use kubeloupe_engine::picture::symbols::{
+use kubeloupe_figures::picture::symbols::{
     Glyph, WATCH_EVENT, darken, draw_actor, draw_actor_title, draw_arrowhead, draw_server, draw_well,
 };
-use kubeloupe_engine::picture::{
+use kubeloupe_figures::picture::{
     Clip, Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, Tone, Transition, fit, text_width,
 };
 use kubeloupe_formats::text::Lang;

@@ -3,7 +3,7 @@
 use super::{built_in_puzzles, puzzle_text, read_level, source, split_lines};
 use crate::view::Outcome;
 use crate::{Move, Puzzle, Viewport};
-use kubeloupe_engine::picture::Drawing;
+use kubeloupe_figures::picture::Drawing;
 use std::collections::BTreeSet;
 
 const WIDE: Viewport = Viewport {

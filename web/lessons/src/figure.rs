@@ -1,16 +1,15 @@
 //! Compiles a scenario or a lesson, for the player and for `kubeloupe/figure`.
 
 use js_sys::{Array, Error, Function, JSON, Uint8Array};
-use kubeloupe_engine::figure::{FigureError, FrameFile, Story};
 use kubeloupe_engine::lenses::Lens;
-use kubeloupe_engine::lesson::{
+use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::figure::{FigureError, FrameFile, Story};
+use kubeloupe_figures::lesson::{
     Exercise, Layout, Layouts, LessonError, Script, inline_files, is_lesson, publish, scenario_warnings,
 };
-use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::privacy::{Disclosure, Filter};
-use kubeloupe_formats::scenario::application::describe_lacks;
-use kubeloupe_formats::scenario::application::pack_folder;
+use kubeloupe_formats::scenario::application::{describe_lacks, pack_folder};
 use kubeloupe_formats::scenario::internal::{has_tree_or_steps, locate};
 use kubeloupe_formats::scenario::{Loader, files_needed, read_scenario};
 use kubeloupe_formats::text::internal::describe_note;

@@ -1,8 +1,8 @@
 //! Lesson checks for `kubeloupe run`.
 
 use kubeloupe_engine::lenses::Lens;
-use kubeloupe_engine::lesson;
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::lesson;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::prelude::*;

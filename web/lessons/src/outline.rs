@@ -2,8 +2,8 @@
 
 use super::figure::lesson_error;
 use js_sys::Error;
-use kubeloupe_engine::figure::Width;
-use kubeloupe_engine::lesson::{Layout, Script};
+use kubeloupe_figures::figure::Width;
+use kubeloupe_figures::lesson::{Layout, Script};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::prelude::wasm_bindgen;

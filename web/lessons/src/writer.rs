@@ -3,7 +3,7 @@
 use super::figure::lesson_error;
 use super::outline::OutlineHandle;
 use js_sys::Error;
-use kubeloupe_engine::lesson::{FigureRequest, FigureWriter, Script};
+use kubeloupe_figures::lesson::{FigureRequest, FigureWriter, Script};
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::prelude::wasm_bindgen;
 

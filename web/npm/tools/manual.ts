@@ -158,7 +158,7 @@ appendFileSync(join(book, "book.toml"), `\n[output.html.redirect]\n${redirects.j
 cpSync(SYMBOLS, join(book, "src/figures/symbols.svg"));
 cpSync(SCREENSHOTS, join(book, "src/screenshots"), { recursive: true });
 cpSync("www/icon.svg", join(book, "theme/favicon.svg"));
-cpSync("engine/style/tokens.css", join(book, "theme/tokens.css"));
+cpSync("figures/style/tokens.css", join(book, "theme/tokens.css"));
 write("theme/fonts/fonts.css", "/* This file replaces mdBook's web fonts. The manual uses those of the system. */\n");
 buildSync({
   entryPoints: ["web/npm/tools/manual-page.ts"],

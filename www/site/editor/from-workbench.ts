@@ -1,4 +1,4 @@
-// Has the engine write a figure for the workbench's run. `engine/src/lesson/writer` has the rules, and writes the JSON.
+// Has the engine write a figure for the workbench's run. `figures/src/lesson/writer` has the rules, and writes the JSON.
 import * as messages from "../../../web/npm/dist/locales/messages.js";
 import { turn } from "../../../web/npm/src/slices.js";
 import type { Module } from "../module.js";

@@ -1,4 +1,4 @@
-// Simulates the text of a lesson. `engine/src/lesson/outline.rs` writes the JSON.
+// Simulates the text of a lesson. `figures/src/lesson/outline.rs` writes the JSON.
 import type { Clip } from "../../../web/npm/src/figure-types.js";
 import type { Answer, FrameFile } from "../../../web/npm/src/lesson/types.js";
 import type { Module } from "../module.js";

@@ -42,7 +42,7 @@ const script = (entry: string) =>
   output.writeAsset(`${entry}.js`, execFileSync(process.execPath, ["web/npm/bundler/app-script.mjs", entry]));
 
 function styleSheet(name: string, files: string[]): string {
-  const css = ["engine/style/tokens.css", "www/style/top.css", "www/style/bar.css", ...files].map((file) =>
+  const css = ["figures/style/tokens.css", "www/style/top.css", "www/style/bar.css", ...files].map((file) =>
     readFileSync(file, "utf8"),
   );
   return output.writeAsset(name, transformSync(css.join(""), { loader: "css", minifyWhitespace: true }).code);

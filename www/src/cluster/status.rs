@@ -5,7 +5,7 @@ use super::log::ObjectLog;
 use super::outcomes::Mark;
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sim::World;
-use kubeloupe_engine::picture::grace_percent;
+use kubeloupe_figures::picture::grace_percent;
 use kubeloupe_formats::text::Lang;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

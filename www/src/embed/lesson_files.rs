@@ -1,7 +1,7 @@
 //! Recognizes the files of lessons and puzzles, and packs them into links.
 
 use crate::state::{Disclosure, Input, classify, pack_link, unpack_text};
-use kubeloupe_engine::lesson::publish;
+use kubeloupe_figures::lesson::publish;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::privacy::Filter;
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -1,5 +1,5 @@
 use super::Scene;
-use kubeloupe_engine::picture::{Point, Rect, Size};
+use kubeloupe_figures::picture::{Point, Rect, Size};
 
 const MIN_SCALE: f64 = 0.002;
 const MAX_SCALE: f64 = 3.0;

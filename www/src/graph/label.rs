@@ -5,7 +5,7 @@ use super::{Graph, GroupKey, Node};
 use crate::cluster::Source;
 use crate::text::{kind_count, shorten};
 use kubeloupe_core::object::Name;
-use kubeloupe_engine::picture::{Label, Size, text_width};
+use kubeloupe_figures::picture::{Label, Size, text_width};
 use kubeloupe_formats::text::Lang;
 
 const MAX_NAME_CHARS: usize = 24;

@@ -2,7 +2,7 @@
 
 use super::Graph;
 use kubeloupe_core::slices::WorkBudget;
-use kubeloupe_engine::picture::{
+use kubeloupe_figures::picture::{
     Layered, Layout, Point, Rect, Size, Tidy, find_root, pack_grid, pack_rows, preferred_row_width, route,
 };
 use std::collections::{BTreeMap, BTreeSet};

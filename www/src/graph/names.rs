@@ -2,7 +2,7 @@
 
 use super::layout::HEADING_HEIGHT;
 use super::{Node, Region, Scene};
-use kubeloupe_engine::picture::{Ink, Line, MIN_TEXT_SCALE, Pen, Rect, fit, text_width};
+use kubeloupe_figures::picture::{Ink, Line, MIN_TEXT_SCALE, Pen, Rect, fit, text_width};
 
 /// Text sizes on the screen, in pixels.
 const HEADING_SIZE: f64 = 13.0;

@@ -5,7 +5,7 @@ use super::names::{frame_fill, has_own_name, paint_names};
 use super::style::BoxStyle;
 use super::{Scene, Styles};
 use crate::cluster::Mark;
-use kubeloupe_engine::picture::{
+use kubeloupe_figures::picture::{
     EdgeStyle, Ink, Label, Line, MIN_DETAIL_SCALE, MIN_TEXT_SCALE, PathSegment, Pen, Point, Rect, Stroke,
     Tone, label_point, route,
 };

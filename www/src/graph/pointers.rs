@@ -1,5 +1,5 @@
 use super::Camera;
-use kubeloupe_engine::picture::Point;
+use kubeloupe_figures::picture::Point;
 
 /// A press that moves farther, in CSS pixels, is a drag.
 const DRAG_THRESHOLD: f64 = 4.0;

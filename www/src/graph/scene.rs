@@ -4,7 +4,7 @@ use super::layout::{HEADING_HEIGHT, layout};
 use super::spatial::SpatialIndex;
 use crate::cluster::Source;
 use kubeloupe_core::slices::WorkBudget;
-use kubeloupe_engine::picture::{Label, Point, Rect};
+use kubeloupe_figures::picture::{Label, Point, Rect};
 use kubeloupe_formats::text::Lang;
 use tiny_sort::stable::sort_by;
 

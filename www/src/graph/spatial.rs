@@ -1,6 +1,6 @@
 //! A uniform grid that finds the rectangles near a place.
 
-use kubeloupe_engine::picture::Rect;
+use kubeloupe_figures::picture::Rect;
 use tiny_sort::stable::sort;
 
 const RECTS_PER_CELL: f64 = 4.0;

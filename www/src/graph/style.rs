@@ -4,9 +4,9 @@ use super::{Graph, Node, Scene};
 use crate::cluster::{Catalog, Mark, ObjectId, ObjectStatus, Outcomes, StuckState};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::{Effect, Item, World};
+use kubeloupe_engine::lenses::PodSymbol;
 use kubeloupe_engine::lenses::events::EdgeStates;
-use kubeloupe_engine::picture::symbols::PodSymbol;
-use kubeloupe_engine::picture::{EdgeStyle, NodeStyle, ReferenceStatus, Tone};
+use kubeloupe_figures::picture::{EdgeStyle, NodeStyle, ReferenceStatus, Tone};
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,7 +1,7 @@
 //! Observes the size of an element.
 
 use gloo_events::EventListener;
-use kubeloupe_engine::picture::Size;
+use kubeloupe_figures::picture::Size;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};

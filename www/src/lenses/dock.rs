@@ -9,8 +9,8 @@ use crate::ui::{
 };
 use gloo_timers::callback::Interval;
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_engine::picture::Clip;
 use kubeloupe_engine::text::format_time;
+use kubeloupe_figures::picture::Clip;
 use std::rc::Rc;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;

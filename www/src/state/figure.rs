@@ -3,7 +3,7 @@
 use super::privacy::{add_built_in_text, filter_file};
 use super::{ClusterDocument, Disclosure, Lens, ScenarioSource};
 use kubeloupe_engine::kubectl::internal::TypedCommand;
-use kubeloupe_engine::lesson::FigureRequest;
+use kubeloupe_figures::lesson::FigureRequest;
 use kubeloupe_formats::privacy::Filter;
 use serde_json::{Value, json};
 

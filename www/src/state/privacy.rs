@@ -2,7 +2,7 @@
 
 use super::{ClusterDocument, LensSource, SavedState, ScenarioSource, SharedCluster};
 use kubeloupe_engine::document::{Operation, RunMoment, UserAction};
-use kubeloupe_engine::lesson::publish;
+use kubeloupe_figures::lesson::publish;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 pub use kubeloupe_formats::privacy::Disclosure;

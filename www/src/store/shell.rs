@@ -8,7 +8,7 @@ use crate::state::{Busy, Lens, ScenarioSource, Sheet};
 use crate::ui::PanelState;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_core::versions::internal::COMPARED_MINORS;
-use kubeloupe_engine::figure::Framing;
+use kubeloupe_figures::figure::Framing;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::cell::{Cell, RefCell};

@@ -15,8 +15,9 @@ pub mod tests;
 pub use storage::{migrate_drawings, migrate_record, read_drawing};
 
 use crate::lenses::deletion::model::Workspace;
-use crate::state::{Lens, LinkError, NodeOptions, SavedState, ScenarioPreview, SharedCluster, link_content};
-use crate::state::{Setup, Start};
+use crate::state::{
+    Lens, LinkError, NodeOptions, SavedState, ScenarioPreview, Setup, SharedCluster, Start, link_content,
+};
 use crate::store::{ClusterState, OpenDocument};
 use content::Migration;
 use kubeloupe_core::slices::WorkBudget;

@@ -1,6 +1,6 @@
 use super::focus::{close_if, close_on_escape, focus, focused, use_borrowed_focus};
 use super::{Icon, Shape};
-use kubeloupe_engine::picture::Rect;
+use kubeloupe_figures::picture::Rect;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;

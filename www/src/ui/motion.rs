@@ -1,7 +1,7 @@
 //! Follows the motion of a stage.
 
 use super::stage::{Playhead, Progress};
-use kubeloupe_engine::picture::Clip;
+use kubeloupe_figures::picture::Clip;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use js_sys::{Array, Function, Reflect};
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::figure::Viewport;
-use kubeloupe_engine::picture::{Clip, Point, Rect};
+use kubeloupe_figures::figure::Viewport;
+use kubeloupe_figures::picture::{Clip, Point, Rect};
 use serde::Deserialize;
 use std::cell::RefCell;
 use std::rc::Rc;

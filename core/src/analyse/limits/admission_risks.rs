@@ -4,8 +4,7 @@ use super::{Changes, add_ons};
 use crate::controllers::admission::{
     POLICY, VALIDATING, any_rule_matches, binding_matches, policy_of, refusal, selectors_match,
 };
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
-use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, placement, pods};
 use crate::hash::Quantity;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;

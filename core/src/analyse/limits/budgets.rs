@@ -2,8 +2,7 @@
 
 use super::{Changes, ReadinessChange, ServiceState, workload_of};
 use crate::controllers::eviction::{BUDGET, budget};
-use crate::controllers::reconcile::ReconcileContext;
-use crate::controllers::reconcile::placement;
+use crate::controllers::reconcile::{ReconcileContext, placement};
 use crate::object::{Name, Object, ObjectKey};
 use crate::{Map, Set};
 use alloc::vec::Vec;

@@ -2,8 +2,7 @@
 //! examine only the affected objects.
 
 use super::{ReadinessChange, ServiceImpact};
-use crate::controllers::reconcile::pods;
-use crate::controllers::reconcile::{ReconcileContext, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, kinds::*, pods};
 use crate::object::{Facts, Name, Object, ObjectKey};
 use crate::{Map, Set};
 use alloc::vec::Vec;

@@ -1,8 +1,7 @@
 //! Checks for remaining objects that depend on what a deletion removes, in ways that are not simulated.
 
 use super::{Changes, DisruptedWorkload, ServiceState, add_ons, kinds, workload_of};
-use crate::controllers::reconcile::pods;
-use crate::controllers::reconcile::{ReconcileContext, kinds::*, values_at_path};
+use crate::controllers::reconcile::{ReconcileContext, kinds::*, pods, values_at_path};
 use crate::controllers::services::routes;
 use crate::kubelet::startup;
 use crate::object::{Object, ObjectKey, PodPhase};

@@ -1,8 +1,9 @@
 //! What a snapshot shows about the pods behind a Service, and about those who call it.
 
 use super::{Changes, workload_of};
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, values_at_path};
-use crate::controllers::reconcile::{placement, pods, references};
+use crate::controllers::reconcile::{
+    ReconcileContext, json_array, json_str, kinds::*, placement, pods, references, values_at_path,
+};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 

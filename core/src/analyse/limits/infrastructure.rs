@@ -3,8 +3,7 @@
 use super::permissions::CLUSTER_ROLE_BINDING;
 use super::{Changes, add_ons};
 use crate::Set;
-use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::*, values_at_path};
-use crate::controllers::reconcile::{pods, references};
+use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::*, pods, references, values_at_path};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 

@@ -23,9 +23,8 @@ mod unread;
 
 pub use admission_risks::AdmissionRisk;
 pub(crate) use changes::{Changes, DisruptedWorkload, workload_of};
-pub(crate) use kinds::KindEffect;
 pub use kinds::built_in_effect;
-pub(crate) use kinds::destroys_snapshot;
+pub(crate) use kinds::{KindEffect, destroys_snapshot};
 pub(crate) use recreation::has_unsimulated_controller;
 pub(crate) use relocation::drain_limits;
 pub(crate) use services::{ReadinessChange, follow_services};

@@ -1,8 +1,7 @@
 //! Finds the deleted RBAC objects whose permissions may still be needed.
 
 use super::{Changes, RBAC_GROUP};
-use crate::controllers::reconcile::placement;
-use crate::controllers::reconcile::{ReconcileContext, json_array, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, json_array, kinds::*, placement};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 

@@ -4,13 +4,11 @@
 //! is certain only if none of that matters.
 
 use super::changes::{Changes, workload_of};
-use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::POD};
-use crate::controllers::reconcile::{placement, pods, resources};
+use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::POD, placement, pods, resources};
 use crate::controllers::workloads::controller_of;
 use crate::object::{ConditionStatus, Name, Object, ObjectKey};
-use crate::scheduler;
 use crate::scheduler::Demand;
-use crate::{Map, Set};
+use crate::{Map, Set, scheduler};
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 

@@ -2,11 +2,11 @@
 
 use super::{Changes, DisruptedWorkload, spread};
 use crate::controllers::admission::{self, POLICY, WEBHOOK_KINDS};
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, values_at_path};
-use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::reconcile::{
+    ReconcileContext, json_array, json_str, kinds::*, placement, pods, values_at_path,
+};
 use crate::controllers::storage::attachments::allows_multi_attach;
-use crate::controllers::storage::disks;
-use crate::controllers::storage::volumes;
+use crate::controllers::storage::{disks, volumes};
 use crate::model::ControllerId;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;

@@ -1,8 +1,7 @@
 //! Follows each Service's ready endpoints through a run, with the hosts that are routed to it.
 
 use super::{Changes, endpoints};
-use crate::controllers::reconcile::{ReconcileContext, json_array, kinds::*};
-use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::reconcile::{ReconcileContext, json_array, kinds::*, placement, pods};
 use crate::controllers::services::routes;
 use crate::object::{Duration, Name, Object, ObjectKey, Time};
 use crate::{Map, Set};

@@ -3,8 +3,7 @@
 
 use super::Changes;
 use super::placement::{always_fits, is_unready, new_pods};
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
-use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, placement, pods};
 use crate::object::{Name, Object};
 use crate::scheduler::Demand;
 use crate::{Map, Set};

@@ -4,8 +4,7 @@
 //! objects commonly depend on, or if other objects show that it has some.
 
 use super::{Changes, add_ons, admission, permissions};
-use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::*, values_at_path};
-use crate::controllers::reconcile::{pods, references};
+use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::*, pods, references, values_at_path};
 use crate::controllers::services::routes;
 use crate::object::{Facts, Name, Object, ObjectKey};
 use alloc::vec::Vec;

@@ -3,8 +3,7 @@
 pub(crate) mod pod_security;
 pub(crate) mod refusal;
 
-use crate::controllers::reconcile::placement;
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, placement};
 use crate::model::Cluster;
 use crate::object::{KindId, Name, Object};
 use serde_json::Value;

@@ -2,8 +2,9 @@
 
 use super::pod_security::{Compliance, PodSpec, compliance};
 use super::{LIMIT_RANGE, POLICY_BINDING, QUOTA, binding_matches, may_be_mutated, policy_of};
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
-use crate::controllers::reconcile::{placement, pods, references};
+use crate::controllers::reconcile::{
+    ReconcileContext, json_array, json_str, kinds::*, placement, pods, references,
+};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::format;
 use alloc::string::String;

@@ -6,8 +6,7 @@
 use super::BUDGET;
 use crate::Map;
 use crate::controllers::reconcile::kinds::{DAEMON_SET, DEPLOYMENT, JOB, NODE, POD};
-use crate::controllers::reconcile::{ReconcileContext, json_array};
-use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::reconcile::{ReconcileContext, json_array, placement, pods};
 use crate::controllers::workloads::controller_of;
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase};
 use alloc::vec::Vec;

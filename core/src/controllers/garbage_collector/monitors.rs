@@ -1,8 +1,7 @@
 //! Tracks the collector's informers, which upstream calls monitors.
 
 use super::Resource;
-use crate::object::Name;
-use crate::object::Names;
+use crate::object::{Name, Names};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 

@@ -2,8 +2,7 @@
 
 use super::{DeletableResources, Monitors, Resource};
 use crate::model::ResyncOutcome;
-use crate::object::Name;
-use crate::object::{Duration, Names, Time};
+use crate::object::{Duration, Name, Names, Time};
 use crate::versions::{Switch, Switches};
 use alloc::collections::BTreeSet;
 

@@ -2,11 +2,8 @@
 //! in `cronjob`). In a snapshot, they react only to what changes during the simulation. CronJob schedules do not fire.
 
 use super::policy;
-use crate::controllers::job;
-use crate::controllers::reconcile::pods;
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
-use crate::model::ControllerId;
-use crate::model::{DeleteOptions, Policy, Rule};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*, pods};
+use crate::model::{ControllerId, DeleteOptions, Policy, Rule};
 use crate::object::{Duration, Object, ObjectKey, Time, parse_api_time};
 use alloc::vec::Vec;
 use serde_json::json;

@@ -1,8 +1,7 @@
 //! How a Job handles a failed pod: `podFailurePolicy` and `backoffLimitPerIndex` (upstream:
 //! `matchPodFailurePolicy`, `isIndexFailed` and `getPodCreationInfoForIndependentIndexes` in `job`).
 
-use crate::controllers::reconcile::pods;
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, pods};
 use crate::model::Rule;
 use crate::object::{Facts, Name, Object, PodPhase};
 use alloc::format;

@@ -4,9 +4,7 @@
 //! The fields `status.startedAt`, `status.endedAt` and `status.indexed` exist only in the simulation.
 
 use super::policy;
-use crate::controllers::job;
-use crate::controllers::reconcile::pods;
-use crate::controllers::reconcile::{ReconcileContext, values_at_path};
+use crate::controllers::reconcile::{ReconcileContext, pods, values_at_path};
 use crate::model::Rule;
 use crate::object::{Duration, Object, ObjectKey, Time};
 use serde_json::{Value, json};

@@ -5,8 +5,7 @@ use crate::object::{
     ContentFailure, ContentFault, DiscoveryFailure, Duration, Facts, Name, Object, Reason, ResourceCount,
     Time,
 };
-use alloc::collections::BTreeMap;
-use alloc::collections::VecDeque;
+use alloc::collections::{BTreeMap, VecDeque};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

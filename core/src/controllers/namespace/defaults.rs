@@ -3,8 +3,7 @@
 //! `syncNamespace` in `certificates/rootcacertpublisher`).
 
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
-use crate::model::ControllerId;
-use crate::model::Rule;
+use crate::model::{ControllerId, Rule};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 use serde_json::Value;

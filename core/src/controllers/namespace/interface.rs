@@ -1,9 +1,9 @@
 use super::{NamespaceContext, NamespaceController};
 use crate::controllers::interface::{Context, Controller, Workers};
 use crate::informer::Delivery;
-use crate::model::ControllerId;
 use crate::model::{
-    Actor, Cluster, Config, DueReason, InformerId, Item, QueueName, Request, Response, Watcher, WorkerId,
+    Actor, Cluster, Config, ControllerId, DueReason, InformerId, Item, QueueName, Request, Response, Watcher,
+    WorkerId,
 };
 use crate::object::{Name, Time};
 use alloc::vec::Vec;

@@ -9,8 +9,7 @@ use crate::object::{
 };
 use crate::{Map, Set};
 use alloc::boxed::Box;
-use alloc::collections::BTreeMap;
-use alloc::collections::VecDeque;
+use alloc::collections::{BTreeMap, VecDeque};
 use alloc::vec::Vec;
 
 /// The number of attempts to delete a pod (K-14).

@@ -9,8 +9,7 @@ mod argo_cd;
 mod flux;
 
 use crate::controllers::reconcile::{ReconcileContext, Reconciler};
-use crate::model::ControllerId;
-use crate::model::{DeleteOptions, Policy, Rule};
+use crate::model::{ControllerId, DeleteOptions, Policy, Rule};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 use argo_cd::{APPLICATION, APPLICATION_SET};

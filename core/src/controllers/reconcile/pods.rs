@@ -4,8 +4,7 @@ use super::placement;
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, json_str};
 use crate::controllers::workloads::{Claim, Claimer, controller_of, controller_reference, release_patch};
-use crate::model::ControllerId;
-use crate::model::{Cluster, OwnerDirective, OwnerPatch, Patch, PatchForm, Rule};
+use crate::model::{Cluster, ControllerId, OwnerDirective, OwnerPatch, Patch, PatchForm, Rule};
 use crate::object::{
     ConditionStatus, Facts, LabelSelector, List, Name, Object, ObjectKey, PodDetail, PodFacts, PodPhase,
 };

@@ -11,8 +11,9 @@ use super::{ReconcileContext, Reconciler};
 use crate::controllers::interface::{Context, Controller};
 use crate::controllers::storage::attachments::AbandonedDisk;
 use crate::controllers::{RECONCILERS, operators};
-use crate::model::ControllerId;
-use crate::model::{Action, Actor, Change, Cluster, Config, Digester, DueReason, Item, WatchEvent};
+use crate::model::{
+    Action, Actor, Change, Cluster, Config, ControllerId, Digester, DueReason, Item, WatchEvent,
+};
 use crate::object::{Facts, KindId, List, Name, Object, ObjectKey, Time};
 use crate::slices::WorkBudget;
 use crate::{Map, Set};

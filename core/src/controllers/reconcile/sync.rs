@@ -6,9 +6,9 @@ use super::kinds::{GroupKind, NAMESPACE, POD};
 use super::node_cache::NodeInfos;
 use crate::controllers::storage::attachments::AbandonedDisk;
 use crate::controllers::workloads::controller_of;
-use crate::model::ControllerId;
-use crate::model::Gaps;
-use crate::model::{Cluster, Config, Create, DeleteOptions, Patch, Request, Rule, Target, Verb};
+use crate::model::{
+    Cluster, Config, ControllerId, Create, DeleteOptions, Gaps, Patch, Request, Rule, Target, Verb,
+};
 use crate::object::{Facts, KindId, List, Manifest, Name, Object, ObjectKey, ObjectMeta, Time};
 use crate::{Map, Set};
 use alloc::boxed::Box;

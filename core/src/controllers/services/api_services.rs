@@ -2,10 +2,8 @@
 //! `handleVersionUpdate` in `pkg/controlplane/controller/crdregistration`). The other tracks whether an APIService is
 //! available, like kube-aggregator's controller of the `Available` condition.
 
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
-use crate::controllers::reconcile::{placement, pods};
-use crate::model::ControllerId;
-use crate::model::{Actor, Rule};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*, placement, pods};
+use crate::model::{Actor, ControllerId, Rule};
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
 use alloc::format;
 use alloc::vec::Vec;

@@ -2,8 +2,7 @@
 //! existence of the Endpoints and EndpointSlice objects is simulated, not the addresses in them.
 
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
-use crate::model::ControllerId;
-use crate::model::Rule;
+use crate::model::{ControllerId, Rule};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 use serde_json::{Value, json};

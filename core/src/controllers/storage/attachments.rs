@@ -4,13 +4,12 @@
 
 use super::volumes;
 use crate::controllers::pod_gc;
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
-use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::reconcile::{
+    ReconcileContext, Reconciler, json_array, json_str, kinds::*, placement, pods,
+};
 use crate::controllers::storage::disks;
-use crate::model::ControllerId;
-use crate::model::Rule;
-use crate::object::{ConditionStatus, Time};
-use crate::object::{Duration, Facts, Name, Object, ObjectKey};
+use crate::model::{ControllerId, Rule};
+use crate::object::{ConditionStatus, Duration, Facts, Name, Object, ObjectKey, Time};
 use alloc::format;
 use alloc::vec::Vec;
 use serde_json::{Value, json};

@@ -1,8 +1,7 @@
 //! Which volume a claim has, and which nodes can reach it.
 
 use super::{attachments, binder, volumes};
-use crate::controllers::reconcile::pods;
-use crate::controllers::reconcile::{ReconcileContext, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, kinds::*, pods};
 use crate::model::ControllerId;
 use crate::object::{Name, Object};
 use alloc::vec::Vec;

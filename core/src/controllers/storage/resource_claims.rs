@@ -2,11 +2,9 @@
 //! claim is reserved for a new pod as soon as that pod has a node.
 
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str};
-use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, placement, pods};
 use crate::controllers::workloads::{controller_of, controller_reference};
-use crate::model::ControllerId;
-use crate::model::Rule;
+use crate::model::{ControllerId, Rule};
 use crate::object::{Facts, List, Name, Object, ObjectKey, PodPhase};
 use alloc::format;
 use alloc::string::String;

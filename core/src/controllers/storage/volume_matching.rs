@@ -2,8 +2,7 @@
 //! `FindMatchingVolume` in k8s.io/component-helpers).
 
 use super::volumes;
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
-use crate::controllers::reconcile::{placement, pods};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, placement, pods};
 use crate::hash::Quantity;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::string::ToString;

@@ -2,11 +2,11 @@
 //! `volume/pvcprotection`, `isBeingUsed` in `volume/pvprotection`, and `handleVolume` in `volume/ephemeral`).
 
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::pods;
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, values_at_path};
+use crate::controllers::reconcile::{
+    ReconcileContext, Reconciler, json_array, json_str, pods, values_at_path,
+};
 use crate::controllers::workloads::controller_reference;
-use crate::model::ControllerId;
-use crate::model::Rule;
+use crate::model::{ControllerId, Rule};
 use crate::object::{Facts, List, Name, Object, ObjectKey};
 use alloc::format;
 use alloc::vec::Vec;

@@ -4,10 +4,9 @@ use super::driver::actor_of;
 use super::{WorkloadContext, Workloads};
 use crate::controllers::interface::{Context, Controller, Workers};
 use crate::informer::Delivery;
-use crate::model::ControllerId;
 use crate::model::{
-    Actor, Change, Cluster, Config, DueReason, InformerId, Item, QueueName, Request, Response, WatchEvent,
-    Watcher, WorkerId,
+    Actor, Change, Cluster, Config, ControllerId, DueReason, InformerId, Item, QueueName, Request, Response,
+    WatchEvent, Watcher, WorkerId,
 };
 use crate::object::Time;
 use alloc::vec::Vec;

@@ -1,10 +1,8 @@
 //! The ReplicationController controller (upstream: `replication`, which reuses `syncReplicaSet`).
 
-use crate::controllers::reconcile::pods;
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*, pods};
 use crate::controllers::workloads::is_active;
-use crate::model::ControllerId;
-use crate::model::{Actor, Rule};
+use crate::model::{Actor, ControllerId, Rule};
 use crate::object::ObjectKey;
 
 pub(crate) const REPLICATION_CONTROLLERS: Reconciler = Reconciler {

@@ -6,5 +6,4 @@
 mod interface;
 mod timers;
 
-pub(crate) use timers::Agents;
-pub(crate) use timers::{Awaited, StartConstraints};
+pub(crate) use timers::{Agents, Awaited, StartConstraints};

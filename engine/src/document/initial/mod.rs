@@ -25,7 +25,7 @@ pub use rejection::{ObjectField, Rejection, RejectionReason};
 pub use required_fields::required_fields;
 pub use scenario::{deletion, target};
 
-use crate::picture::Positions;
+use crate::document::Positions;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Facts, KindId, Name, Object, ObjectKey, Time, builtin_kinds};

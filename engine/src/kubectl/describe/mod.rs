@@ -4,7 +4,7 @@ mod layouts;
 mod related;
 mod text;
 
-pub(crate) use text::selector_text;
+pub use text::selector_text;
 
 use super::args::Args;
 use super::client::Client;

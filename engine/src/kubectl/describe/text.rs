@@ -107,7 +107,7 @@ fn pairs(map: &Value, separator: &str) -> Vec<String> {
 }
 
 /// Formats a label selector like apimachinery's `FormatLabelSelector`.
-pub(crate) fn selector_text(selector: &Value) -> String {
+pub fn selector_text(selector: &Value) -> String {
     let mut requirements = pairs(&selector["matchLabels"], "=");
     for expression in array_items(&selector["matchExpressions"]) {
         let (key, mut values) = (plain_text(&expression["key"]), texts(&expression["values"]));

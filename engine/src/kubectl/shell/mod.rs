@@ -176,7 +176,7 @@ impl Shell {
     }
 
     /// Runs a single command in which nothing is expanded. A released figure can have `$` in such a command.
-    pub(crate) fn run_literally(
+    pub fn run_literally(
         &mut self,
         context: Context<'_>,
         environment: Environment<'_>,
@@ -209,7 +209,7 @@ pub(super) fn last_command(line: &str) -> Option<Vec<String>> {
 }
 
 /// The names of the files that some blocks read, but do not write.
-pub(crate) fn files_read(blocks: &[&str]) -> Vec<String> {
+pub fn files_read(blocks: &[&str]) -> Vec<String> {
     let blocks = blocks
         .iter()
         .filter_map(|text| syntax::parse(text, Mode::Block).ok());

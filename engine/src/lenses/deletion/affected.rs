@@ -8,8 +8,7 @@ use crate::recorder::RecordedStep;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::controllers::internal::kinds::{CLAIM, NODE, POD};
-use kubeloupe_core::object::{Facts, Name, Object};
-use kubeloupe_core::object::{ObjectKey, OwnerReference, Time};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, OwnerReference, Time};
 use kubeloupe_core::sim::{Effect, World};
 use std::ops::Range;
 use std::sync::Arc;
@@ -19,7 +18,7 @@ const MAX_RECORDS: usize = 1_000;
 
 /// An object with the relations (owners, node and storage) that it has from step `position` onwards.
 #[derive(Clone, Debug)]
-pub(crate) struct ObjectRecord {
+pub struct ObjectRecord {
     pub position: usize,
     pub object: Arc<Object>,
     /// The names of a Pod's claims, or of a claim's volume.
@@ -31,7 +30,7 @@ pub(crate) struct ObjectRecord {
 }
 
 impl ObjectRecord {
-    pub(crate) fn new(world: &World, object: &Arc<Object>, position: usize) -> Self {
+    pub fn new(world: &World, object: &Arc<Object>, position: usize) -> Self {
         let mut storage_names = Vec::new();
         if world.cluster().is_kind(object.kind, POD) {
             let fields = world.fields(object);
@@ -55,7 +54,7 @@ impl ObjectRecord {
     }
 
     /// The Node that runs a Pod.
-    pub(crate) fn node(&self) -> Option<Name> {
+    pub fn node(&self) -> Option<Name> {
         match &self.object.facts {
             Facts::Pod(pod) => Some(pod.node),
             _ => None,
@@ -77,7 +76,7 @@ impl ObjectRecord {
 
 /// Whether a write changes the ownership graph: it creates or removes an object, starts its deletion, or changes its
 /// finalizers or owners.
-pub(crate) fn is_visible_write(change: Change, before: Option<&Object>, after: &Object) -> bool {
+pub fn is_visible_write(change: Change, before: Option<&Object>, after: &Object) -> bool {
     change != Change::Modified
         || before.is_some_and(|before| {
             before.meta.deletion_timestamp != after.meta.deletion_timestamp
@@ -87,7 +86,7 @@ pub(crate) fn is_visible_write(change: Change, before: Option<&Object>, after: &
 }
 
 /// The stored owner that a reference from this namespace names.
-pub(crate) fn stored_owner<'w>(
+pub fn stored_owner<'w>(
     world: &'w World,
     reference: &OwnerReference,
     namespace: Name,
@@ -111,7 +110,7 @@ pub(crate) fn stored_owner<'w>(
 
 /// The actions at one time, and all that follows until the next action. The first episode includes the start of the run.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(crate) struct Episode {
+pub struct Episode {
     /// The position before its first step.
     pub start: usize,
     /// The position after its first action.
@@ -126,7 +125,7 @@ pub(crate) struct Episode {
 /// For each [`Episode`], stores one record for each object that changes and for its owners, and another record whenever
 /// that object gains a relation.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct AffectedObjects {
+pub struct AffectedObjects {
     /// Each record, with the position of the step that added it.
     records: Vec<(usize, ObjectRecord)>,
     /// The position, the time and the subject's UID of each action, and whether it continues a fault of several Nodes.
@@ -137,14 +136,14 @@ pub(crate) struct AffectedObjects {
 
 impl AffectedObjects {
     /// The records of an episode or of the whole run, or `None` if their number has reached `MAX_RECORDS`.
-    pub(crate) fn records(&self, episode: Option<&Episode>) -> Option<impl Iterator<Item = &ObjectRecord>> {
+    pub fn records(&self, episode: Option<&Episode>) -> Option<impl Iterator<Item = &ObjectRecord>> {
         let records = episode.map_or(&self.records[..], |episode| {
             &self.records[episode.records.clone()]
         });
         (records.len() < MAX_RECORDS).then(|| records.iter().map(|(_, record)| record))
     }
 
-    pub(crate) fn episode_at(&self, position: usize) -> Episode {
+    pub fn episode_at(&self, position: usize) -> Episode {
         let (start, actions) = self.actions_at(position);
         let end = self
             .actions
@@ -189,14 +188,14 @@ impl AffectedObjects {
         self.records.partition_point(|record| record.0 <= position)
     }
 
-    pub(crate) fn is_removed_by(&self, uid: Name, position: usize) -> bool {
+    pub fn is_removed_by(&self, uid: Name, position: usize) -> bool {
         self.ends
             .get(&(uid, Name::EMPTY))
             .is_some_and(|&end| end <= position)
     }
 
     /// Whether a dependent has lost its reference to `owner` by `position`, or is gone itself.
-    pub(crate) fn is_unlinked_by(&self, dependent: Name, owner: Name, position: usize) -> bool {
+    pub fn is_unlinked_by(&self, dependent: Name, owner: Name, position: usize) -> bool {
         self.is_removed_by(dependent, position)
             || self
                 .ends

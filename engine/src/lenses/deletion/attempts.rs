@@ -16,7 +16,7 @@ const SEARCH_LIMIT: usize = 2_000;
 
 /// One operation of a worker during an attempt. The deletion view draws each as a line in the worker's box.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) enum Operation {
+pub enum Operation {
     /// The worker takes an item from a queue. Every attempt starts with this.
     Take(QueueName, Identity),
     Request {
@@ -34,7 +34,7 @@ pub(crate) enum Operation {
     Requeued,
 }
 
-pub(crate) fn http_method(verb: &Verb) -> &'static str {
+pub fn http_method(verb: &Verb) -> &'static str {
     match verb {
         Verb::Get | Verb::List => "GET",
         Verb::Create(_) | Verb::Evict => "POST",
@@ -61,7 +61,7 @@ fn request_detail(verb: &Verb) -> &'static str {
 
 impl Operation {
     /// The garbage collector worker that runs in this step, if any, and its operations in the step.
-    pub(crate) fn from_step(action: &Action, effects: &[Effect]) -> Option<(WorkerId, Vec<Operation>)> {
+    pub fn from_step(action: &Action, effects: &[Effect]) -> Option<(WorkerId, Vec<Operation>)> {
         let (Action::Attempt(worker) | Action::Take(worker) | Action::Call { worker, .. }) = *action else {
             return None;
         };
@@ -112,7 +112,7 @@ impl Operation {
 /// The [`Operation`]s of attempts that span several steps, each with its step number and worker. The step that
 /// finishes an attempt is not logged.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct AttemptLog(Vec<(usize, WorkerId, Operation)>);
+pub struct AttemptLog(Vec<(usize, WorkerId, Operation)>);
 
 impl AttemptLog {
     pub(super) fn record(&mut self, step: &RecordedStep<'_>) {
@@ -142,14 +142,14 @@ impl AttemptLog {
     }
 
     /// The worker that last took this item before `position`.
-    pub(crate) fn worker_of(&self, uid: Name, position: usize) -> Option<WorkerId> {
+    pub fn worker_of(&self, uid: Name, position: usize) -> Option<WorkerId> {
         let mut entries = self.entries_before(position);
         let entry = entries.find(|entry| matches!(entry.2, Operation::Take(_, item) if item.uid == uid))?;
         Some(entry.1)
     }
 
     /// The operations of a worker's unfinished attempt before `position`.
-    pub(crate) fn operations(&self, worker: WorkerId, position: usize) -> Vec<Operation> {
+    pub fn operations(&self, worker: WorkerId, position: usize) -> Vec<Operation> {
         let mut operations = Vec::new();
         for (_, _, operation) in self.entries_before(position).filter(|entry| entry.1 == worker) {
             operations.push(operation.clone());

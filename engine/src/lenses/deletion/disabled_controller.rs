@@ -7,7 +7,7 @@ use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
 
 /// Returns the controller's name as it is written in a scenario's `controllers`.
-pub(crate) fn awaited_disabled_controller(world: &World, object: &Object) -> Option<&'static str> {
+pub fn awaited_disabled_controller(world: &World, object: &Object) -> Option<&'static str> {
     let (config, names) = (world.config(), &world.cluster().names);
     if !object.meta.is_deleting() {
         return None;

@@ -27,13 +27,13 @@ pub(super) fn refused_pods<'a>(
 }
 
 /// A drain that still waits, or that has failed and left its node cordoned.
-pub(crate) struct UnfinishedDrain<'w> {
+pub struct UnfinishedDrain<'w> {
     world: &'w World,
     index: usize,
 }
 
 impl<'w> UnfinishedDrain<'w> {
-    pub(crate) fn of(world: &'w World) -> Option<Self> {
+    pub fn of(world: &'w World) -> Option<Self> {
         let drains = world.drains();
         let is_unfinished = |&(index, drain): &(usize, &Drain)| {
             let node = world.api().get(&drain.node).map(|node| &node.facts);
@@ -47,7 +47,7 @@ impl<'w> UnfinishedDrain<'w> {
     }
 
     /// Says that the drain has not emptied its node.
-    pub(crate) fn state(&self, lang: Lang) -> String {
+    pub fn state(&self, lang: Lang) -> String {
         let (drain, names) = (&self.world.drains()[self.index], &self.world.cluster().names);
         let budget = refused_pods(self.world, drain)
             .next()
@@ -63,7 +63,7 @@ impl<'w> UnfinishedDrain<'w> {
     }
 
     /// Says what holds the first of its remaining Pods. It can be empty.
-    pub(crate) fn cause(&self, lang: Lang) -> String {
+    pub fn cause(&self, lang: Lang) -> String {
         let holds = self.world.clone().drain_holds(self.index);
         let cause = holds
             .first()
@@ -71,13 +71,13 @@ impl<'w> UnfinishedDrain<'w> {
         cause.unwrap_or_default()
     }
 
-    pub(crate) fn describe(&self, lang: Lang) -> String {
+    pub fn describe(&self, lang: Lang) -> String {
         join_sentences(self.state(lang), &self.cause(lang), lang)
     }
 }
 
 /// Why a drain cannot evict a Pod.
-pub(crate) fn describe_blocker(cluster: &Cluster, pod: ObjectKey, hold: &Hold, lang: Lang) -> String {
+pub fn describe_blocker(cluster: &Cluster, pod: ObjectKey, hold: &Hold, lang: Lang) -> String {
     match hold {
         Hold::Budget(Budget {
             status, unready_pods, ..
@@ -98,7 +98,7 @@ pub(crate) fn describe_blocker(cluster: &Cluster, pod: ObjectKey, hold: &Hold, l
 }
 
 /// The detail of the event `drainEnded`.
-pub(crate) fn end_id(end: DrainEnd) -> &'static str {
+pub fn end_id(end: DrainEnd) -> &'static str {
     match end {
         DrainEnd::Drained => "drained",
         DrainEnd::Rejected => "refused",

@@ -6,8 +6,7 @@ use super::event::{EPHEMERAL, Event, EventKind, full_name, identity_of, short_na
 use super::extract::finalizers;
 use super::status::workload_status;
 use super::{ObjectRecord, awaited_disabled_controller};
-use crate::lenses::events::KeyEvent;
-use crate::lenses::events::join_sentences;
+use crate::lenses::events::{KeyEvent, join_sentences};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::internal::kinds::CLAIM;
 use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object};

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 
 /// The ephemeral claims of the Pods that a run has deleted, as `namespace/name`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct EphemeralClaims(BTreeSet<String>);
+pub struct EphemeralClaims(BTreeSet<String>);
 
 impl EphemeralClaims {
     pub(super) fn record(&mut self, step: &RecordedStep<'_>) {
@@ -33,7 +33,7 @@ impl EphemeralClaims {
     }
 
     /// Whether a PersistentVolume is or was bound to one of the claims.
-    pub(crate) fn has_volume(&self, world: &World, volume: &Object) -> bool {
+    pub fn has_volume(&self, world: &World, volume: &Object) -> bool {
         !self.0.is_empty() && {
             let claim = world.fields(volume)["spec"]["claimRef"].take();
             let [namespace, name] =

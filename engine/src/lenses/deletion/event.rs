@@ -249,7 +249,7 @@ pub(super) fn identity_of(cluster: &Cluster, object: &Object) -> Identity {
 }
 
 /// `Kind namespace/name` or `Kind name`; empty for the default identity.
-pub(crate) fn full_name(names: &Names, identity: Identity) -> String {
+pub fn full_name(names: &Names, identity: Identity) -> String {
     match [identity.kind, identity.namespace, identity.name].map(|name| names.text(name)) {
         [kind, _, ""] => kind.to_owned(),
         [kind, "", name] => format!("{kind} {name}"),

@@ -317,7 +317,7 @@ fn user_action_event(step: &RecordedStep<'_>) -> Option<Event> {
 }
 
 /// Says which controller deletes an object with this write, and why.
-pub(crate) fn describe_deletion(
+pub fn describe_deletion(
     step: &RecordedStep<'_>,
     object: &Object,
     (actor, rule): (Actor, Rule),
@@ -374,7 +374,7 @@ fn add_modification_events(
 }
 
 /// An object's finalizers, including a Namespace's `spec.finalizers`.
-pub(crate) fn finalizers(object: &Object) -> impl Iterator<Item = Name> {
+pub fn finalizers(object: &Object) -> impl Iterator<Item = Name> {
     let spec_finalizers: &[Name] = match &object.facts {
         Facts::Namespace(facts) => &facts.spec_finalizers,
         _ => &[],
@@ -526,7 +526,7 @@ fn identity_at(world: &World, key: ObjectKey) -> Identity {
 }
 
 /// Whether the writes that a step makes in the client's name are those of a drain, which goes on after its own action.
-pub(crate) fn is_drain_step(step: &RecordedStep<'_>) -> bool {
+pub fn is_drain_step(step: &RecordedStep<'_>) -> bool {
     step.action.target().is_none()
         || matches!(
             step.action,

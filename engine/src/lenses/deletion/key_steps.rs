@@ -6,8 +6,7 @@ use super::queue_reasons::QueueReasons;
 use super::series::{Stops, SubjectCounts};
 use super::{caption, end_event, extract, summary};
 use crate::lenses::events::causes::PodCounts;
-use crate::lenses::events::join_sentences;
-use crate::lenses::events::{EdgeState, EdgeStates, KeyEvent};
+use crate::lenses::events::{EdgeState, EdgeStates, KeyEvent, join_sentences};
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::garbage_collector::Identity;
@@ -35,10 +34,10 @@ pub struct KeySteps {
     /// The changes that the `end` event counts, each with its position and the object's UID.
     changes: Vec<(usize, end_event::Change, Name)>,
     pod_counts: PodCounts,
-    pub(crate) affected_objects: AffectedObjects,
-    pub(crate) attempt_log: AttemptLog,
-    pub(crate) queue_reasons: QueueReasons,
-    pub(crate) ephemeral_claims: EphemeralClaims,
+    pub affected_objects: AffectedObjects,
+    pub attempt_log: AttemptLog,
+    pub queue_reasons: QueueReasons,
+    pub ephemeral_claims: EphemeralClaims,
 }
 
 #[derive(Clone, Debug)]
@@ -177,7 +176,7 @@ impl KeySteps {
     }
 
     /// The name and subject of the event of the key step at `position`.
-    pub(crate) fn event_at(&self, position: usize, names: &Names) -> Option<(&'static str, String)> {
+    pub fn event_at(&self, position: usize, names: &Names) -> Option<(&'static str, String)> {
         let index = self.steps.binary_search_by_key(&position, |step| step.position);
         let event = &self.steps[index.ok()?].event;
         Some((event.name_and_detail(names).0, full_name(names, event.subject)))
@@ -197,7 +196,7 @@ impl KeySteps {
     }
 
     /// Whether the run destroys the data of the volume with this UID.
-    pub(crate) fn destroys_volume(&self, uid: Name) -> bool {
+    pub fn destroys_volume(&self, uid: Name) -> bool {
         let mut changes = self.changes.iter();
         changes.any(|change| change.2 == uid && matches!(change.1, end_event::Change::VolumeDeleted))
     }

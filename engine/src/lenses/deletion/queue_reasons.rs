@@ -8,7 +8,7 @@ use kubeloupe_formats::text::Lang;
 
 /// For each queue and UID, the positions at which the item was added for another reason than before.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct QueueReasons(Map<(QueueName, Name), Vec<(usize, QueueReason)>>);
+pub struct QueueReasons(Map<(QueueName, Name), Vec<(usize, QueueReason)>>);
 
 impl QueueReasons {
     pub(super) fn record(&mut self, step: &RecordedStep<'_>) {
@@ -35,7 +35,7 @@ impl QueueReasons {
     }
 
     /// Why the item was last added, up to `position`.
-    pub(crate) fn at(&self, queue: QueueName, uid: Name, position: usize) -> Option<QueueReason> {
+    pub fn at(&self, queue: QueueName, uid: Name, position: usize) -> Option<QueueReason> {
         Some(
             self.0
                 .get(&(queue, uid))?

@@ -9,7 +9,7 @@ use kubeloupe_core::object::{Facts, Object, PodPhase};
 use kubeloupe_core::sim::{Actor, Effect, Rule, World};
 
 /// The word with which the API says that a Pod or a Job has ended, or why a container does not run.
-pub(crate) fn workload_status(world: &World, object: &Object) -> Option<&'static str> {
+pub fn workload_status(world: &World, object: &Object) -> Option<&'static str> {
     match &object.facts {
         _ if !world.is_whole(object) => None,
         Facts::Pod(pod) if pod.phase == PodPhase::Succeeded => Some("Succeeded"),

@@ -9,9 +9,9 @@ use kubeloupe_core::sim::{BranchId, Effect, World};
 pub struct EventLog {
     events: Vec<KeyEvent>,
     /// The time of the last write that was not a heartbeat. Truncating the log does not reset it.
-    pub(crate) last_write: Time,
+    pub last_write: Time,
     /// Likewise, without the writes to objects that pictures omit.
-    pub(crate) last_drawn_write: Time,
+    pub last_drawn_write: Time,
     steps: KeySteps,
 }
 
@@ -38,7 +38,7 @@ impl EventLog {
         self.steps.edges()
     }
 
-    pub(crate) fn key_steps(&self) -> &KeySteps {
+    pub fn key_steps(&self) -> &KeySteps {
         &self.steps
     }
 

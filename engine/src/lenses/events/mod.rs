@@ -6,20 +6,18 @@ mod log;
 mod timeline;
 mod view_event_names;
 
-pub(crate) use crate::lenses::deletion::status::workload_status;
-pub(crate) use crate::lenses::deletion::{
-    AffectedObjects, Episode, ObjectRecord, Operation, UnfinishedDrain, awaited_disabled_controller,
-    describe_blocker, describe_deletion, end_id, finalizers, full_name, http_method, is_drain_step,
-    is_visible_write, stored_owner,
+pub use crate::lenses::deletion::status::workload_status;
+pub use crate::lenses::deletion::{
+    AffectedObjects, Episode, KeySteps, ObjectRecord, Operation, UnfinishedDrain,
+    awaited_disabled_controller, describe_blocker, describe_deletion, describe_queue_reason, end_id,
+    finalizers, full_name, http_method, is_drain_step, is_visible_write, stored_owner,
 };
-pub use crate::lenses::deletion::{KeySteps, describe_queue_reason};
 pub use edges::{EdgeState, EdgeStates};
 pub use log::EventLog;
 pub use timeline::Timeline;
 pub(crate) use timeline::{EventOutline, Importance};
-pub(crate) use view_event_names::{SHARED_NODE_NAMES, names_in};
+pub use view_event_names::{SHARED_NODE_NAMES, names_in};
 
-use super::deletion;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, Object, Time};
@@ -33,7 +31,7 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 
 /// Whether an event's subject or detail matches a pattern, in which `*` stands for any characters. An empty pattern
 /// matches any text.
-pub(crate) fn matches_wildcard(pattern: &str, text: &str) -> bool {
+pub fn matches_wildcard(pattern: &str, text: &str) -> bool {
     // No character stands for exactly one other.
     pattern.is_empty() || wildmatch::WildMatchPattern::<'*', '\0'>::new(pattern).matches(text)
 }
@@ -45,7 +43,7 @@ pub fn describe_refusal(code: Option<u16>, lang: Lang) -> String {
 }
 
 /// Either sentence can be empty.
-pub(crate) fn join_sentences(first: String, second: &str, lang: Lang) -> String {
+pub fn join_sentences(first: String, second: &str, lang: Lang) -> String {
     match first.is_empty() || second.is_empty() {
         true => first + second,
         false => tr!(lang, event_sentences, first = first, second = second),
@@ -53,7 +51,7 @@ pub(crate) fn join_sentences(first: String, second: &str, lang: Lang) -> String 
 }
 
 /// Formats an object as the subject of an event.
-pub(crate) fn subject_of(cluster: &Cluster, object: &Object) -> String {
+pub fn subject_of(cluster: &Cluster, object: &Object) -> String {
     let kind = cluster.kinds.get(object.kind).kind;
     full_name(&cluster.names, Identity::of(object, Name::EMPTY, kind))
 }
@@ -76,20 +74,20 @@ pub struct KeyEvent {
     /// Whether playback stops here by default.
     pub important: bool,
     /// Whether the subject is an object that the cluster keeps for itself, and that pictures omit.
-    pub(crate) is_bookkeeping: bool,
+    pub is_bookkeeping: bool,
     /// Whether the event only completes a deletion that an earlier event has started.
-    pub(crate) is_routine: bool,
+    pub is_routine: bool,
     /// The caption in each language, in the order of [`Lang::ALL`].
-    captions: [String; 2],
+    pub(super) captions: [String; 2],
     /// Replaces the usual title in each language.
-    titles: Option<Box<[String; 2]>>,
+    pub(super) titles: Option<Box<[String; 2]>>,
     /// If the event is an action, the part of each caption that follows its title.
-    pub(crate) consequences: Option<Box<[String; 2]>>,
+    pub consequences: Option<Box<[String; 2]>>,
 }
 
 impl KeyEvent {
     /// An important event without a UID.
-    pub(crate) fn new(
+    pub fn new(
         position: usize,
         time: Time,
         name: &'static str,
@@ -113,11 +111,11 @@ impl KeyEvent {
         }
     }
 
-    pub(crate) fn reword(&mut self, title: impl Fn(Lang) -> String, caption: impl Fn(Lang) -> String) {
+    pub fn reword(&mut self, title: impl Fn(Lang) -> String, caption: impl Fn(Lang) -> String) {
         (self.titles, self.captions) = (Some(Lang::ALL.map(title).into()), Lang::ALL.map(caption));
     }
 
-    pub(crate) fn extend_caption(&mut self, sentence: impl Fn(Lang) -> String) {
+    pub fn extend_caption(&mut self, sentence: impl Fn(Lang) -> String) {
         self.captions =
             Lang::ALL.map(|lang| join_sentences(self.caption(lang).into(), &sentence(lang), lang));
     }
@@ -140,7 +138,7 @@ impl KeyEvent {
     }
 
     /// Makes this the event of an action. Its caption so far becomes the action's consequence.
-    pub(crate) fn of_action(mut self, action: Option<&ActionTitle>) -> Self {
+    pub fn of_action(mut self, action: Option<&ActionTitle>) -> Self {
         if let Some(action) = action {
             let (consequences, request) = (self.captions.clone(), action.single_request());
             self.reword(
@@ -160,7 +158,7 @@ impl KeyEvent {
     }
 
     /// What happens, in about five words.
-    pub(crate) fn title(&self, lang: Lang) -> String {
+    pub fn title(&self, lang: Lang) -> String {
         if let Some(titles) = &self.titles {
             return titles[lang as usize].clone();
         }

@@ -5,8 +5,7 @@
 //! the time between two faults, events with the same name and detail form a series, which is represented by its first
 //! or last event.
 
-use super::KeyEvent;
-use super::join_sentences;
+use super::{KeyEvent, join_sentences};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
@@ -113,7 +112,7 @@ impl Timeline {
     }
 
     /// The number of events with this name.
-    pub(crate) fn count(&self, name: &str) -> usize {
+    pub fn count(&self, name: &str) -> usize {
         self.0.iter().filter(|entry| entry.name == name).count()
     }
 
@@ -125,12 +124,12 @@ impl Timeline {
     }
 
     /// Whether the last event is at this position.
-    pub(crate) fn has_event_at(&self, position: usize) -> bool {
+    pub fn has_event_at(&self, position: usize) -> bool {
         self.0.last().is_some_and(|entry| entry.position == position)
     }
 
     /// All events.
-    pub(crate) fn events(&self) -> impl Iterator<Item = KeyEvent> {
+    pub fn events(&self) -> impl Iterator<Item = KeyEvent> {
         self.with_importance()
             .map(|(entry, (subject_count, important))| entry.to_key_event(subject_count, important))
     }

@@ -1,16 +1,15 @@
 //! The event names that each view can emit.
 
-use crate::lenses::Lens;
-use crate::lenses::deletion;
+use crate::lenses::{Lens, deletion};
 
 /// The events about nodes that the deletion view shares with the nodes view.
 #[rustfmt::skip]
-pub(crate) const SHARED_NODE_NAMES: &[&str] = &[
+pub const SHARED_NODE_NAMES: &[&str] = &[
     "nodeDown", "nodeUp", "nodeNotReady", "nodeReady", "tainted", "untainted", "evictionScheduled", "evictionCancelled",
 ];
 
 #[rustfmt::skip]
-pub(crate) fn names_in(view: Lens) -> impl Iterator<Item = &'static str> {
+pub fn names_in(view: Lens) -> impl Iterator<Item = &'static str> {
     let lists: &[&[&str]] = match view {
         Lens::Deletion => &[deletion::NAMES, SHARED_NODE_NAMES, &["poweredOff", "secondCopy"]],
         Lens::Nodes => &[SHARED_NODE_NAMES, &[

@@ -9,17 +9,14 @@ mod recording;
 mod run_view;
 mod scene;
 
-pub(crate) use playback::select_waypoints;
+pub use playback::{
+    caption, conclusion, key_positions, outcome, select_waypoints, timeline_position, wait_caption, waypoints,
+};
 
 pub use comparison::{comparison_steps, have_different_totals, omitted_safeguards, runaway_position};
-pub use playback::{caption, conclusion, key_positions, outcome, timeline_position, wait_caption, waypoints};
-pub(crate) use recording::Batch;
-pub use recording::{Recording, RequestKind, Sample, SyncRecord, queue_key};
-pub use run_view::RunView;
-pub(crate) use run_view::{PodState, ReplicaSetView};
-pub use scene::Scene;
-pub(crate) use scene::ScenePod;
-pub(crate) use scene::{Decision, PodCopy, PodEvent, Requests, SYNC_HIGHLIGHT_TIME};
+pub use recording::{Batch, Recording, RequestKind, Sample, SyncRecord, queue_key};
+pub use run_view::{PodState, ReplicaSetView, RunView};
+pub use scene::{Decision, PodCopy, PodEvent, Requests, SYNC_HIGHLIGHT_TIME, Scene, ScenePod};
 
 use kubeloupe_core::controllers::workloads::ExpectationsCheck;
 use kubeloupe_formats::text::Lang;

@@ -2,9 +2,8 @@
 //! optionally a second run of the same scenario without expectations.
 
 use super::recording::{Recording, RequestKind};
-use super::runaway_position;
 use super::scene::Scene;
-use super::{comparison_steps, have_different_totals, omitted_safeguards};
+use super::{comparison_steps, have_different_totals, omitted_safeguards, runaway_position};
 use crate::lenses::events::{describe_refusal, join_sentences};
 use crate::session::Session;
 use crate::text::format_countdown;
@@ -224,7 +223,7 @@ pub fn conclusion(session: &Session<Recording>, lang: Lang) -> String {
 }
 
 /// A few evenly spread positions between `from` and `to`, followed by `to`.
-pub(crate) fn select_waypoints(positions: impl Iterator<Item = usize>, from: usize, to: usize) -> Vec<usize> {
+pub fn select_waypoints(positions: impl Iterator<Item = usize>, from: usize, to: usize) -> Vec<usize> {
     const MAX_WAYPOINTS: usize = 6;
     let intermediate_positions: Vec<_> = positions
         .filter(|&position| from < position && position < to)

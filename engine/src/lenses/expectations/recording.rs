@@ -1,8 +1,7 @@
 //! Records the ReplicaSet controller's syncs, requests and counters at each step of a run.
 
 use super::focus::{self, FocusChange};
-use crate::lenses::events::Timeline;
-use crate::lenses::events::UnfinishedDrain;
+use crate::lenses::events::{Timeline, UnfinishedDrain};
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Change, Verb};
@@ -42,9 +41,9 @@ pub struct Recording {
     pub(super) lost_events: Vec<(usize, Name, u64)>,
     /// The positions that an animation should pass through, in order: before idle time, and before and after each sync
     /// that creates or deletes Pods.
-    pub(crate) waypoints: Vec<usize>,
+    pub waypoints: Vec<usize>,
     /// Whether the timeline also has the events of the work queue and the kubelet.
-    pub(crate) has_loop_events: bool,
+    pub has_loop_events: bool,
     pub(super) focus_changes: Vec<FocusChange>,
     pub(super) chosen_after: usize,
     /// The first position at which a Pod was created or removed without an event in the timeline.
@@ -112,7 +111,7 @@ pub enum RequestKind {
 
 /// A slow start batch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Batch {
+pub struct Batch {
     /// The number of create requests in the batch.
     pub size: usize,
     /// How many of its requests have succeeded.
@@ -122,7 +121,7 @@ pub(crate) struct Batch {
 }
 
 impl Batch {
-    pub(crate) fn sent_count(self) -> usize {
+    pub fn sent_count(self) -> usize {
         self.created + self.rejected
     }
 }

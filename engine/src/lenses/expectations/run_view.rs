@@ -12,8 +12,7 @@ use kubeloupe_core::controllers::workloads::{
 };
 use kubeloupe_core::informer::Informer;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
-use kubeloupe_core::sim::EventLoss;
-use kubeloupe_core::sim::{Effect, InformerId, QueueName, Watcher, World};
+use kubeloupe_core::sim::{Effect, EventLoss, InformerId, QueueName, Watcher, World};
 use kubeloupe_formats::scenario::internal::active_pods;
 use kubeloupe_formats::text::Lang;
 use tiny_sort::stable::sort_by_key;

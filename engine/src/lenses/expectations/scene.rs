@@ -3,22 +3,21 @@
 use super::focus;
 use super::recording::{Batch, Recording, RequestKind, SyncRecord, stored_pods};
 use super::run_view::{PodState, ReplicaSetView, RunView, event_type};
+use crate::lenses::PodSymbol;
 use crate::lenses::events::stored_owner;
-use crate::picture::symbols::PodSymbol;
 use crate::run::Run;
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::internal::kinds::POD;
 use kubeloupe_core::controllers::workloads::{ControlleeExpectations, ExpectationsCheck, controller_of};
 use kubeloupe_core::informer::Informer;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
-use kubeloupe_core::sim::EventLoss;
-use kubeloupe_core::sim::{InformerId, Watcher, World};
+use kubeloupe_core::sim::{EventLoss, InformerId, Watcher, World};
 use kubeloupe_core::versions::Switch;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// How long a sync stays highlighted and its requests stay drawn, measured from the sync's start.
-pub(crate) const SYNC_HIGHLIGHT_TIME: Duration = Duration::from_millis(200);
+pub const SYNC_HIGHLIGHT_TIME: Duration = Duration::from_millis(200);
 
 /// One run at one moment. An animation uses intermediate scenes that mix the fields of two steps.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -37,37 +36,37 @@ pub struct Scene {
     pub pending_losses: Vec<EventLoss>,
     /// The watch events to draw: first the lost events whose change has not reached the cache, and then the pending
     /// events in order of arrival.
-    pub(crate) events: Vec<PodEvent>,
+    pub events: Vec<PodEvent>,
     /// How many of the next events will be dropped, whatever their type.
-    pub(crate) events_to_drop: u32,
+    pub events_to_drop: u32,
     /// The namespace of the ReplicaSets and Pods.
-    pub(crate) namespace: String,
-    pub(crate) expectations: ExpectationsSummary,
-    pub(crate) sync: Option<SyncSummary>,
-    pub(crate) requests: Requests,
+    pub namespace: String,
+    pub expectations: ExpectationsSummary,
+    pub sync: Option<SyncSummary>,
+    pub requests: Requests,
     /// The numbers of observed creations and deletions that are drawn moving towards the expectation counters. Only
     /// animations set this.
-    pub(crate) observed_counts: [i64; 2],
+    pub observed_counts: [i64; 2],
     /// The names of the queued ReplicaSets, if the picture draws the work queue instead of the expectations.
-    pub(crate) work_queue: Option<Vec<String>>,
+    pub work_queue: Option<Vec<String>>,
     /// In such a picture, the name of the Pod that its kubelet has just reported as ready.
-    pub(crate) started_pod: Option<String>,
+    pub started_pod: Option<String>,
     /// Figures leave the fields below empty, because a change of them would add keyframes.
-    pub(crate) safeguards: Safeguards,
+    pub safeguards: Safeguards,
     /// The Deployment of each of `replica_sets`, if it has one.
-    pub(crate) deployments: Vec<Option<SceneDeployment>>,
+    pub deployments: Vec<Option<SceneDeployment>>,
 }
 
 /// What protects a controller from a stale cache, apart from its expectations.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-pub(crate) struct Safeguards {
+pub struct Safeguards {
     pub minor: u32,
     /// Whether a sync is requeued while the cache is behind the controller's own writes (RS-30).
     pub checks_staleness: bool,
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct SceneDeployment {
+pub struct SceneDeployment {
     name: String,
     replicas: i64,
     /// Whether its controller has handled its latest spec.
@@ -79,14 +78,14 @@ pub struct ScenePod {
     pub name: String,
     /// The index among the active Pods of the focused ReplicaSet.
     pub index: Option<usize>,
-    pub(crate) uid: String,
+    pub uid: String,
     /// The Pod in the API server and in the cache.
-    pub(crate) copies: [Option<PodCopy>; 2],
+    pub copies: [Option<PodCopy>; 2],
 }
 
 /// The version of a Pod in the API server or in the cache.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct PodCopy {
+pub struct PodCopy {
     pub state: PodState,
     pub symbol: PodSymbol,
     /// The index of the owner in [`Scene::replica_sets`].
@@ -94,7 +93,7 @@ pub(crate) struct PodCopy {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct PodEvent {
+pub struct PodEvent {
     pub uid: String,
     pub resource_version: u64,
     /// The type of the event, or `Absent` if it was lost.
@@ -106,7 +105,7 @@ pub(crate) struct PodEvent {
 
 /// The expectations of the ReplicaSet that the controller handled last.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub(crate) struct ExpectationsSummary {
+pub struct ExpectationsSummary {
     pub replica_set_name: String,
     pub expected: Option<ControlleeExpectations>,
     /// `None` if the controller ignores expectations.
@@ -116,7 +115,7 @@ pub(crate) struct ExpectationsSummary {
 
 /// The last sync of the ReplicaSet that [`ExpectationsSummary`] describes.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct SyncSummary {
+pub struct SyncSummary {
     pub start_position: usize,
     pub time: Time,
     /// `None` if the sync did not check its expectations.
@@ -128,7 +127,7 @@ pub(crate) struct SyncSummary {
 
 /// What a sync decided to do. `Create` and `Delete` hold a number of Pods.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) enum Decision {
+pub enum Decision {
     Create(usize),
     Delete(usize),
     Wait,
@@ -138,7 +137,7 @@ pub(crate) enum Decision {
 
 /// The requests of the last sync that decided to create or delete Pods.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub(crate) struct Requests {
+pub struct Requests {
     /// The position at which the sync started.
     pub sync_start: usize,
     /// The number of Pods to create.
@@ -179,7 +178,7 @@ impl Scene {
 
     /// The replicas that the Deployment controller has yet to pass on to one of [`Scene::replica_sets`]. During a
     /// rollout, it is not known which one gets them.
-    pub(crate) fn requested_replicas(&self, index: usize) -> Option<i64> {
+    pub fn requested_replicas(&self, index: usize) -> Option<i64> {
         let deployment = self.deployments.get(index)?.as_ref()?;
         let mut active =
             (0..self.replica_sets.len()).filter(|&set| self.replica_sets[set].counts.desired > 0);
@@ -189,7 +188,7 @@ impl Scene {
         })
     }
 
-    pub(crate) fn from_world(world: &World, recording: &Recording, position: usize, time: Time) -> Self {
+    pub fn from_world(world: &World, recording: &Recording, position: usize, time: Time) -> Self {
         let view = RunView::from_world(world, recording, position, time);
         let mut scene = Scene {
             time,
@@ -245,7 +244,7 @@ impl Scene {
     }
 
     /// The pending events, with their times of arrival.
-    pub(crate) fn pending_events(&self) -> impl Iterator<Item = (&PodEvent, Time)> {
+    pub fn pending_events(&self) -> impl Iterator<Item = (&PodEvent, Time)> {
         self.events
             .iter()
             .filter_map(|event| Some((event, event.arrives_at?)))
@@ -261,7 +260,7 @@ impl Safeguards {
     }
 
     /// Selects the messages about a run without expectations that has the safeguards `other`.
-    pub(crate) fn omitted_in(self, other: Self) -> &'static str {
+    pub fn omitted_in(self, other: Self) -> &'static str {
         match self.checks_staleness && !other.checks_staleness {
             true => "both",
             false => "expectations",
@@ -270,7 +269,7 @@ impl Safeguards {
 }
 
 impl PodEvent {
-    pub(crate) fn type_name(&self) -> &'static str {
+    pub fn type_name(&self) -> &'static str {
         match self.event_type {
             PodState::Added => "ADDED",
             PodState::Removed => "DELETED",
@@ -281,7 +280,7 @@ impl PodEvent {
 
 impl PodCopy {
     /// Whether a ReplicaSet counts the Pod.
-    pub(crate) fn is_active(self) -> bool {
+    pub fn is_active(self) -> bool {
         self.owner_index.is_some() && matches!(self.state, PodState::Pending | PodState::Ready)
     }
 }
@@ -320,11 +319,11 @@ impl Requests {
         requests
     }
 
-    pub(crate) fn sent_count(&self) -> usize {
+    pub fn sent_count(&self) -> usize {
         self.deletion_count + self.batches.iter().map(|batch| batch.sent_count()).sum::<usize>()
     }
 
-    pub(crate) fn rejected_count(&self) -> usize {
+    pub fn rejected_count(&self) -> usize {
         self.batches.iter().map(|batch| batch.rejected).sum()
     }
 }

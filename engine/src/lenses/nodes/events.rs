@@ -5,15 +5,13 @@ use super::faults::FaultEvents;
 use super::narration::{node_cause, tell};
 use super::pod_changes::PodChange;
 use super::{Mark, NodeStateFlags, evicted_pod_node, taint_rate};
-use crate::lenses::events::{Importance, Timeline, subject_of};
-use crate::lenses::events::{describe_refusal, join_sentences};
+use crate::lenses::events::{Importance, Timeline, describe_refusal, join_sentences, subject_of};
 use crate::recorder::RecordedStep;
 use crate::text::{format_duration, format_time};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::controllers::node_lifecycle::{NodeAction, NodeEffect, ZoneKey, ZoneState};
-use kubeloupe_core::controllers::workloads::controller_of;
-use kubeloupe_core::controllers::workloads::ready_since;
+use kubeloupe_core::controllers::workloads::{controller_of, ready_since};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
 use kubeloupe_formats::text::Lang;
@@ -26,8 +24,8 @@ type PodCaption = Rc<dyn Fn(Lang, &str, usize) -> String>;
 
 /// Collects the events of the nodes view. `NodeEvents::default()` records every event, which lessons and figures need.
 #[derive(Clone, Default)]
-pub(crate) struct NodeEvents {
-    pub(crate) timeline: Timeline,
+pub struct NodeEvents {
+    pub timeline: Timeline,
     faults: FaultEvents,
     pub(super) evictions: EvictionEvents,
     /// Whether the Lease circuit breaker is open, which pauses health checks.
@@ -42,7 +40,7 @@ pub(crate) struct NodeEvents {
     kept_deadlines: Set<(Name, Name)>,
     evicted_count: usize,
     /// The name of the only Pod that was evicted, if it has no controller.
-    pub(crate) bare_pod: Option<String>,
+    pub bare_pod: Option<String>,
 }
 
 /// Counts the Pods that had the event `name` since the last fault.
@@ -70,7 +68,7 @@ impl NodeEvents {
     }
 
     /// Returns whether the step is a drain's or changes memory use.
-    pub(crate) fn record(&mut self, step: &RecordedStep<'_>) -> bool {
+    pub fn record(&mut self, step: &RecordedStep<'_>) -> bool {
         if step.position == 1 {
             let nodes = step
                 .world

@@ -11,8 +11,7 @@ use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::eviction::{Answer, Budget, DrainEnd, Hold};
 use kubeloupe_core::controllers::workloads::ready_since;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
-use kubeloupe_core::sim::Action;
-use kubeloupe_core::sim::{Command, Effect};
+use kubeloupe_core::sim::{Action, Command, Effect};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::text::internal::describe_holds;
 
@@ -30,7 +29,7 @@ pub(super) struct EvictionEvents {
 }
 
 /// A quantity of memory in whole mebibytes.
-pub(crate) fn format_bytes(bytes: i64) -> String {
+pub fn format_bytes(bytes: i64) -> String {
     format!("{}Mi", bytes >> 20)
 }
 

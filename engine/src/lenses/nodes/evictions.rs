@@ -15,7 +15,7 @@ pub(super) const SMALL_CLUSTER: (usize, usize) = (6, 36);
 const MAX_PODS_FOR_BUDGETS: usize = 5_000;
 
 #[derive(Clone, PartialEq, Debug, Default)]
-pub(crate) struct EvictionSample {
+pub struct EvictionSample {
     /// The drains that are running, and the one that started last.
     pub drains: Vec<DrainSample>,
     pub budgets: Vec<BudgetSample>,
@@ -24,7 +24,7 @@ pub(crate) struct EvictionSample {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct DrainSample {
+pub struct DrainSample {
     pub node: usize,
     pub end: Option<DrainEnd>,
     /// The Pods that kubectl evicts, or those for which it refuses the drain.
@@ -34,7 +34,7 @@ pub(crate) struct DrainSample {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct DrainTarget {
+pub struct DrainTarget {
     pub name: String,
     /// An index into the history's Pods, if it has any.
     pub index: Option<usize>,
@@ -44,7 +44,7 @@ pub(crate) struct DrainTarget {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct BudgetSample {
+pub struct BudgetSample {
     pub name: String,
     pub status: BudgetStatus,
     pub unready_count: usize,
@@ -53,7 +53,7 @@ pub(crate) struct BudgetSample {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct NodeMemory {
+pub struct NodeMemory {
     pub node: usize,
     /// `status.allocatable.memory`, as it is written.
     pub allocatable: String,
@@ -111,12 +111,12 @@ impl DrainSample {
 
 impl DrainTarget {
     /// The budget that the API server consulted for the last request.
-    pub(crate) fn budget(&self) -> Option<ObjectKey> {
+    pub fn budget(&self) -> Option<ObjectKey> {
         Some(self.progress.last_answer?.budget?.key)
     }
 
     /// Whether kubectl will repeat a refused request.
-    pub(crate) fn is_refused(&self) -> bool {
+    pub fn is_refused(&self) -> bool {
         self.blocks && matches!(self.progress.state, PodState::Due(_))
     }
 }
@@ -200,7 +200,7 @@ impl EvictionSample {
     }
 
     /// The Pods that block a drain, each with its node.
-    pub(crate) fn blockers(&self) -> impl Iterator<Item = (usize, &DrainTarget)> {
+    pub fn blockers(&self) -> impl Iterator<Item = (usize, &DrainTarget)> {
         let pods = self
             .drains
             .iter()
@@ -211,7 +211,7 @@ impl EvictionSample {
 
 impl NodeHistory {
     /// Whether the cluster is small, and the run is about single Pods: their drain, their memory or their budget.
-    pub(crate) fn is_about_single_pods(&self) -> bool {
+    pub fn is_about_single_pods(&self) -> bool {
         let roster = &self.roster;
         roster.nodes.len() <= SMALL_CLUSTER.0
             && roster.pod_count <= SMALL_CLUSTER.1

@@ -14,7 +14,7 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub struct NodeHistory {
     /// The width that a figure's pinned fields need, and their heights at a Pod and at a node.
-    pub(crate) pin_room: [f64; 3],
+    pub pin_room: [f64; 3],
     /// The whole actions, in order.
     pub actions: Vec<Arc<ActionTitle>>,
     /// The list of zones and nodes. The other fields use its indexes.
@@ -22,20 +22,20 @@ pub struct NodeHistory {
     /// The largest number of nodes that were not ready at one time.
     pub peak_not_ready: usize,
     /// The node lifecycle controller's command-line flags.
-    pub(crate) controller_flags: NodeFlags,
+    pub controller_flags: NodeFlags,
     /// Whether the Lease circuit breaker is enabled.
-    pub(crate) has_circuit_breaker: bool,
+    pub has_circuit_breaker: bool,
     /// Whether the taint eviction controller runs.
     pub(crate) has_taint_eviction: bool,
-    pub(crate) zones: Vec<TimeSeries<ZoneSample>>,
-    pub(crate) nodes: Vec<TimeSeries<NodeStateFlags>>,
+    pub zones: Vec<TimeSeries<ZoneSample>>,
+    pub nodes: Vec<TimeSeries<NodeStateFlags>>,
     /// For each node, the taints that no controller manages, as `key=value:Effect`.
-    pub(crate) custom_taints: Vec<TimeSeries<Vec<String>>>,
+    pub custom_taints: Vec<TimeSeries<Vec<String>>>,
     /// What happened to Pods, in a cluster of any size.
     pub(super) pod_changes: Vec<PodChanges>,
     /// For each node, when its Lease was last renewed in the API server and in the controller's cache. Empty if the
     /// cluster has too many nodes to sample their Leases.
-    pub(crate) lease_renewals: Vec<[TimeSeries<Time>; 2]>,
+    pub lease_renewals: Vec<[TimeSeries<Time>; 2]>,
     /// Once a run is idle, its clock jumps to the end without simulating heartbeats. For each node that still renews
     /// its Lease, this is the first skipped renewal.
     pub(super) skipped_renewals: Vec<Option<Time>>,
@@ -43,48 +43,48 @@ pub struct NodeHistory {
     /// How long a new Pod takes to become ready.
     pub(super) pod_start: Duration,
     /// Empty if the cluster is too large to sample its Pods individually.
-    pub(crate) pods: Vec<PodHistory>,
-    pub(crate) evictions: TimeSeries<EvictionSample>,
+    pub pods: Vec<PodHistory>,
+    pub evictions: TimeSeries<EvictionSample>,
     /// How the last drain or shortage of memory ends, in each language.
     pub(super) eviction_outcome: Option<[String; 2]>,
-    pub(crate) cache: TimeSeries<CacheSample>,
+    pub cache: TimeSeries<CacheSample>,
     /// A bit set of the [`Mark`](super::Mark)s that occur in the run.
-    pub(crate) mark_bits: u16,
+    pub mark_bits: u16,
     /// The moment of every sample.
     pub(crate) moments: Vec<Moment>,
     /// The moments at which anything other than a Lease changed, each with the [`layer`] bits of what changed.
-    pub(crate) changes: Vec<(Moment, u8)>,
-    pub(crate) survival: Survival,
+    pub changes: Vec<(Moment, u8)>,
+    pub survival: Survival,
     /// Each change of a node's zone: its position, the node and the new zone.
     pub(super) moves: Vec<[usize; 3]>,
     /// Whether a figure has only requests, and neither failures nor taints.
-    pub(crate) is_about_requests: bool,
+    pub is_about_requests: bool,
     /// Whether [`Self::conceal_causes`] was called.
-    pub(crate) conceals_causes: bool,
+    pub conceals_causes: bool,
 }
 
 /// The state after `position` steps, with the clock at `time`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) struct Moment {
+pub struct Moment {
     pub position: usize,
     pub time: Time,
 }
 
 /// The parts of the picture that change separately.
-pub(crate) mod layer {
-    pub(crate) const NODES: u8 = 1;
-    pub(crate) const ZONES: u8 = 1 << 1;
-    pub(crate) const QUEUES: u8 = 1 << 2;
+pub mod layer {
+    pub const NODES: u8 = 1;
+    pub const ZONES: u8 = 1 << 1;
+    pub const QUEUES: u8 = 1 << 2;
     /// A node passed its zone's rate limiter.
-    pub(crate) const RATE_LIMITER: u8 = 1 << 3;
-    pub(crate) const PODS: u8 = 1 << 4;
+    pub const RATE_LIMITER: u8 = 1 << 3;
+    pub const PODS: u8 = 1 << 4;
     /// Budgets, drains and memory use.
-    pub(crate) const EVICTIONS: u8 = 1 << 5;
+    pub const EVICTIONS: u8 = 1 << 5;
 }
 
 /// The successive values of a property, each with the position from which it applies.
 #[derive(Clone, Debug)]
-pub(crate) struct TimeSeries<T>(Vec<(usize, T)>);
+pub struct TimeSeries<T>(Vec<(usize, T)>);
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct ZoneSample {
@@ -100,7 +100,7 @@ pub struct ZoneSample {
     /// The number of Pods that have been evicted so far.
     pub evicted_count: usize,
     /// The indexes of the first nodes in the taint queue.
-    pub(crate) queue: Vec<usize>,
+    pub queue: Vec<usize>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -108,22 +108,22 @@ pub struct NodeCounts {
     pub total: usize,
     pub ready: usize,
     /// The nodes that count towards the zone's health.
-    pub(crate) counted_for_health: usize,
+    pub counted_for_health: usize,
     /// The counted nodes that are not ready.
-    pub(crate) unhealthy: usize,
+    pub unhealthy: usize,
     /// The nodes with a fault that they can recover from.
-    pub(crate) faulty: usize,
+    pub faulty: usize,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) struct CacheSample {
+pub struct CacheSample {
     pub is_stalled: bool,
     /// Whether the circuit breaker has paused health checks.
     pub is_breaker_open: bool,
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct PodHistory {
+pub struct PodHistory {
     pub namespace: String,
     pub name: String,
     /// The UID of its controller.
@@ -155,7 +155,7 @@ pub(crate) struct PodHistory {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum PodSample {
+pub enum PodSample {
     Pending,
     Ready,
     NotReady,
@@ -172,7 +172,7 @@ pub(crate) enum PodSample {
 
 impl ZoneSample {
     /// When the last node of the queue is tainted if the rate stays as it is. `None` if that never happens.
-    pub(crate) fn last_taint_due(&self, now: Time) -> Option<Time> {
+    pub fn last_taint_due(&self, now: Time) -> Option<Time> {
         let (limiter, later_count) = (self.limiter.as_ref()?, self.queue_length.checked_sub(1)?);
         let rate = Some(f64::from(taint_rate(limiter))).filter(|rate| *rate > 0.0)?;
         // The taint loop runs every 100 ms, and so takes each token at its next run.
@@ -185,7 +185,7 @@ impl ZoneSample {
 }
 
 impl PodHistory {
-    pub(crate) fn node_at(&self, position: usize) -> Option<usize> {
+    pub fn node_at(&self, position: usize) -> Option<usize> {
         self.node_and_slot
             .filter(|_| self.placed_at <= position)
             .map(|(node, _)| node)
@@ -194,7 +194,7 @@ impl PodHistory {
 
 impl NodeHistory {
     /// The time of the sample at `position`.
-    pub(crate) fn time_at(&self, position: usize) -> Time {
+    pub fn time_at(&self, position: usize) -> Time {
         let index = self.moments.partition_point(|moment| moment.position < position);
         self.moments.get(index).map_or(self.end(), |moment| moment.time)
     }
@@ -211,7 +211,7 @@ impl NodeHistory {
         self.zone_of(node, self.moment_at(time).position)
     }
 
-    pub(crate) fn zone_of(&self, node: usize, position: usize) -> usize {
+    pub fn zone_of(&self, node: usize, position: usize) -> usize {
         let last_move = self
             .moves
             .iter()
@@ -220,7 +220,7 @@ impl NodeHistory {
     }
 
     /// The nodes that are in a zone at any time, in the order of their tiles.
-    pub(crate) fn members(&self, zone: usize) -> Vec<usize> {
+    pub fn members(&self, zone: usize) -> Vec<usize> {
         let mut nodes = Vec::from_iter(self.roster.zones[zone].nodes.clone());
         for &[_, node, _] in self.moves.iter().filter(|entry| entry[2] == zone) {
             nodes.extend((!nodes.contains(&node)).then_some(node));
@@ -260,12 +260,7 @@ impl NodeHistory {
 
     /// The last renewal of a node's Lease, in the API server or in the cache. If `renewals` was up to date when the
     /// clock jumped to the end of the run, the skipped renewals are extrapolated.
-    pub(crate) fn last_renewal(
-        &self,
-        node: usize,
-        renewals: &TimeSeries<Time>,
-        moment: Moment,
-    ) -> Option<Time> {
+    pub fn last_renewal(&self, node: usize, renewals: &TimeSeries<Time>, moment: Moment) -> Option<Time> {
         // A kubelet creates its Lease when it registers its node.
         let has_joined = |&(position, old, _): &(usize, &NodeStateFlags, &NodeStateFlags)| {
             position <= moment.position && old.has(NodeStateFlags::ABSENT)
@@ -301,13 +296,13 @@ impl NodeHistory {
             })
     }
 
-    pub(crate) fn node_at_position(&self, node: usize, position: usize) -> NodeStateFlags {
+    pub fn node_at_position(&self, node: usize, position: usize) -> NodeStateFlags {
         let flags = self.nodes[node].at(position).copied();
         flags.unwrap_or(NodeStateFlags(NodeStateFlags::ABSENT))
     }
 
     /// The state after all steps up to `time`.
-    pub(crate) fn moment_at(&self, time: Time) -> Moment {
+    pub fn moment_at(&self, time: Time) -> Moment {
         let count = self.moments.partition_point(|moment| moment.time <= time);
         let last = self.moments.get(count.saturating_sub(1));
         let position = last.map_or(0, |moment| moment.position);
@@ -315,7 +310,7 @@ impl NodeHistory {
     }
 
     /// Keeps only what `kubectl get` prints by default, for the picture of an unsolved incident.
-    pub(crate) fn conceal_causes(&mut self) {
+    pub fn conceal_causes(&mut self) {
         (self.conceals_causes, self.mark_bits) = (true, 0);
         self.survival = Survival::default();
         self.lease_renewals.clear();
@@ -346,13 +341,13 @@ impl NodeHistory {
     }
 
     /// The share of a zone's nodes from which the zone is disrupted, such as "55%".
-    pub(crate) fn threshold_percent(&self) -> String {
+    pub fn threshold_percent(&self) -> String {
         let threshold = self.controller_flags.unhealthy_zone_threshold.get();
         format!("{}%", (threshold * 1000.0).round() / 10.0)
     }
 
     /// Whether the Lease cache is stale at any time.
-    pub(crate) fn has_stale_cache(&self) -> bool {
+    pub fn has_stale_cache(&self) -> bool {
         self.cache
             .iter()
             .any(|(_, cache)| cache.is_stalled || cache.is_breaker_open)
@@ -376,13 +371,13 @@ impl<T: PartialEq> TimeSeries<T> {
     }
 
     /// `None` before the first sample.
-    pub(crate) fn at(&self, position: usize) -> Option<&T> {
+    pub fn at(&self, position: usize) -> Option<&T> {
         let count = self.0.partition_point(|sample| sample.0 <= position);
         Some(&self.0[count.checked_sub(1)?].1)
     }
 
     /// Each change, with its position and the values before and after it.
-    pub(crate) fn changes(&self) -> impl Iterator<Item = (usize, &T, &T)> {
+    pub fn changes(&self) -> impl Iterator<Item = (usize, &T, &T)> {
         self.0.windows(2).map(|pair| (pair[1].0, &pair[0].1, &pair[1].1))
     }
 
@@ -390,7 +385,7 @@ impl<T: PartialEq> TimeSeries<T> {
         self.0.last().map(|sample| &sample.1)
     }
 
-    pub(crate) fn iter(&self) -> std::slice::Iter<'_, (usize, T)> {
+    pub fn iter(&self) -> std::slice::Iter<'_, (usize, T)> {
         self.0.iter()
     }
 }

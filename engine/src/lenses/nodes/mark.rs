@@ -69,16 +69,16 @@ impl NodeStateFlags {
     /// Pods were evicted from the node.
     pub(crate) const DRAINING: u16 = 1 << 4;
     /// The node is excluded from its zone's health.
-    pub(crate) const EXCLUDED: u16 = 1 << 5;
+    pub const EXCLUDED: u16 = 1 << 5;
     /// The last health check skipped the node.
-    pub(crate) const SKIPPED: u16 = 1 << 6;
+    pub const SKIPPED: u16 = 1 << 6;
     /// The kubelet does not renew its Lease or does not update its status, or its clock is behind.
-    pub(crate) const DEGRADED: u16 = 1 << 7;
+    pub const DEGRADED: u16 = 1 << 7;
     /// The Node does not exist.
     pub const ABSENT: u16 = 1 << 8;
     /// The node is unschedulable.
     pub const CORDONED: u16 = 1 << 9;
-    pub(crate) const MEMORY_PRESSURE: u16 = 1 << 10;
+    pub const MEMORY_PRESSURE: u16 = 1 << 10;
 
     /// The state of a node and its kubelet. `has_evicted_pods` is whether Pods were evicted from it, and `is_skipped`
     /// whether the last health check skipped it.
@@ -132,7 +132,7 @@ impl NodeStateFlags {
     }
 
     /// The mark that the node would have if only its Ready condition were considered.
-    pub(crate) fn status_mark(self) -> Mark {
+    pub fn status_mark(self) -> Mark {
         NodeStateFlags(self.0 & STATUS_MASK).mark()
     }
 

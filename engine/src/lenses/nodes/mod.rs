@@ -5,12 +5,12 @@
 
 mod events;
 mod eviction_events;
-pub(crate) mod evictions;
+pub mod evictions;
 mod faults;
-pub(crate) mod history;
+pub mod history;
 mod mark;
-pub(crate) mod narration;
-pub(crate) mod pod_changes;
+pub mod narration;
+pub mod pod_changes;
 mod pods;
 mod recorder;
 mod report;
@@ -20,17 +20,15 @@ mod steps;
 mod turning_points;
 mod workloads;
 
-pub(crate) use events::NodeEvents;
-pub(crate) use eviction_events::format_bytes;
+pub use events::NodeEvents;
+pub use eviction_events::format_bytes;
 pub use history::{NodeHistory, ZoneSample};
 pub use mark::{Mark, NodeStateFlags};
 pub use pod_changes::PodFate;
 pub use recorder::NodeRecorder;
-pub(crate) use report::KEY_STEP_WINDOW;
-pub use report::NodeReport;
-pub use roster::Roster;
-pub(crate) use roster::RosterNode;
-pub(crate) use steps::NodeStep;
+pub use report::{KEY_STEP_WINDOW, NodeReport};
+pub use roster::{Roster, RosterNode};
+pub use steps::NodeStep;
 pub use workloads::WorkloadResult;
 
 use kubeloupe_core::apiserver::Change;
@@ -83,7 +81,7 @@ pub fn zone_state_label(lang: Lang, state: Option<ZoneState>) -> &'static str {
 
 /// The rate in nodes per second, or 0 for a stopped limiter. [`Limiter::qps`] is not enough, because it reports 1 for a
 /// stopped limiter, as upstream does.
-pub(crate) fn taint_rate(limiter: &Limiter) -> f32 {
+pub fn taint_rate(limiter: &Limiter) -> f32 {
     if matches!(limiter, Limiter::Never) {
         0.0
     } else {
@@ -92,7 +90,7 @@ pub(crate) fn taint_rate(limiter: &Limiter) -> f32 {
 }
 
 /// Formats a positive rate, such as "1 node every 10 s".
-pub(crate) fn describe_rate(lang: Lang, rate: f32) -> String {
+pub fn describe_rate(lang: Lang, rate: f32) -> String {
     if rate > 1.0 {
         tr!(lang, node_rate_per_second, rate = rate.to_string())
     } else {
@@ -102,7 +100,7 @@ pub(crate) fn describe_rate(lang: Lang, rate: f32) -> String {
 }
 
 /// Rounds to the nearest second.
-pub(crate) fn round_to_seconds(duration: Duration) -> i64 {
+pub fn round_to_seconds(duration: Duration) -> i64 {
     const SECOND: i64 = Duration::from_secs(1).0;
     duration.0.max(0).saturating_add(SECOND / 2) / SECOND
 }

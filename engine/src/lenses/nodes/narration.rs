@@ -43,11 +43,7 @@ pub(super) fn node_cause(cause: &str, count: usize, (grace, rate): (Duration, f3
 }
 
 /// The text of each step. Each cause is given once: after the last of the consecutive steps that share it.
-pub(crate) fn sentences(
-    steps: &[&NodeStep],
-    has_cause: impl Fn(&NodeStep) -> bool,
-    lang: Lang,
-) -> Vec<String> {
+pub fn sentences(steps: &[&NodeStep], has_cause: impl Fn(&NodeStep) -> bool, lang: Lang) -> Vec<String> {
     let mut given = Vec::new();
     let sentences = steps.iter().enumerate().map(|(index, step)| {
         let (title, cause) = (
@@ -70,7 +66,7 @@ pub(crate) fn sentences(
 
 /// The steps that a figure's caption tells, in order. `own` is the event that its picture shows, and
 /// `has_outcome` is whether the caption also says how a command ends.
-pub(crate) fn select<'s>(
+pub fn select<'s>(
     steps: &'s [NodeStep],
     is_covered: impl Fn(usize) -> bool,
     own: &KeyEvent,
@@ -126,12 +122,12 @@ pub(crate) fn select<'s>(
 
 impl NodeStep {
     /// Whether the step says what has become of a workload.
-    pub(crate) fn is_result(&self) -> bool {
+    pub fn is_result(&self) -> bool {
         self.kind == Kind::Workload
     }
 
     /// Whether the step tells this event, possibly together with others of its kind.
-    pub(crate) fn stands_for(&self, event: &KeyEvent) -> bool {
+    pub fn stands_for(&self, event: &KeyEvent) -> bool {
         let names: &[&str] = match self.kind {
             Kind::Unknown | Kind::NotReady => &["nodeNotReady"],
             Kind::Ready => &["nodeReady"],

@@ -1,7 +1,6 @@
 //! What happens to Pods, and why.
 
-use super::history::Moment;
-use super::history::PodSample;
+use super::history::{Moment, PodSample};
 use super::mark::custom_taints;
 use super::narration::tell;
 use super::turning_points::Kind;
@@ -15,12 +14,11 @@ use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::eviction::EvictionOutcome;
 use kubeloupe_core::controllers::workloads::ready_since;
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, Object, ObjectKey, PodFacts, Time};
-use kubeloupe_core::sim::Actor;
-use kubeloupe_core::sim::{Action, Command, Effect};
+use kubeloupe_core::sim::{Action, Actor, Command, Effect};
 use kubeloupe_formats::text::Lang;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum PodChange {
+pub enum PodChange {
     /// Evicted for the taint of a node that is not ready.
     EvictedForFailure,
     EvictedForCustomTaint,

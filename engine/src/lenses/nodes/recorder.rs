@@ -27,8 +27,8 @@ const MAX_QUEUED_NODES: usize = 12;
 /// Records the key events of a run, and takes a sample whenever the clock moves.
 #[derive(Clone)]
 pub struct NodeRecorder {
-    pub(crate) events: NodeEvents,
-    pub(crate) history: NodeHistory,
+    pub events: NodeEvents,
+    pub history: NodeHistory,
     pub follows_workloads: bool,
     /// The latest step.
     moment: Moment,
@@ -182,7 +182,7 @@ impl NodeRecorder {
     }
 
     /// Takes a sample of the latest step, whose state is `world`.
-    pub(crate) fn sample(&mut self, world: &World) {
+    pub fn sample(&mut self, world: &World) {
         let Some(controllers) = world.nodes() else {
             return;
         };

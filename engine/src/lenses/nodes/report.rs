@@ -3,8 +3,7 @@
 use super::history::{PodHistory, PodSample};
 use super::narration::sentences;
 use super::{Mark, NodeHistory, NodeRecorder, NodeStateFlags, NodeStep, steps};
-use crate::lenses::events::KeyEvent;
-use crate::lenses::events::join_sentences;
+use crate::lenses::events::{KeyEvent, join_sentences};
 use crate::run::Run;
 use crate::text::format_countdown;
 use kubeloupe_core::object::{Duration, Time};
@@ -13,7 +12,7 @@ use kubeloupe_formats::text::Lang;
 use tiny_sort::stable::sort_by_key;
 
 /// An event that follows another within this time belongs to the same key step.
-pub(crate) const KEY_STEP_WINDOW: Duration = Duration::from_millis(50);
+pub const KEY_STEP_WINDOW: Duration = Duration::from_millis(50);
 /// A caption has the titles of at most this many simultaneous steps.
 const MAX_CAPTION_STEPS: usize = 3;
 
@@ -30,7 +29,7 @@ pub struct NodeReport {
 
 impl NodeHistory {
     /// The steps of a run that has reached `world`. It also completes the captions of the run's `events`.
-    pub(crate) fn steps(&self, events: &mut [KeyEvent], world: &World) -> Vec<NodeStep> {
+    pub fn steps(&self, events: &mut [KeyEvent], world: &World) -> Vec<NodeStep> {
         let nodes = world.nodes().filter(|nodes| !nodes.config().taint_during_pass);
         let races = nodes.map_or(&[][..], |nodes| nodes.races());
         let avoided_taints = Vec::from_iter(races.iter().map(|&(time, _)| time));
@@ -40,7 +39,7 @@ impl NodeHistory {
     }
 
     /// Summarizes a run with these numbers of tainted nodes and evicted Pods.
-    pub(crate) fn end_caption(&self, tainted_count: usize, evicted_count: usize, lang: Lang) -> String {
+    pub fn end_caption(&self, tainted_count: usize, evicted_count: usize, lang: Lang) -> String {
         let has_custom_taints = self
             .custom_taints
             .iter()
@@ -69,7 +68,7 @@ impl NodeHistory {
         }
     }
 
-    pub(crate) fn start_caption(&self, lang: Lang) -> String {
+    pub fn start_caption(&self, lang: Lang) -> String {
         let has_budgets = self
             .evictions
             .at(usize::MAX)

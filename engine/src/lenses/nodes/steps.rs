@@ -71,7 +71,7 @@ pub struct NodeStep {
     pub node: Option<usize>,
     pub zone: Option<usize>,
     /// The position from which a picture shows it.
-    pub(crate) position: usize,
+    pub position: usize,
     /// Whether it only confirms or repeats what an earlier step has said.
     pub(super) is_routine: bool,
     pub(super) kind: Kind,
@@ -111,7 +111,7 @@ impl NodeStep {
     }
 
     /// Whether it tells more than the routine consequences of other steps.
-    pub(crate) fn is_major(&self) -> bool {
+    pub fn is_major(&self) -> bool {
         self.rank() <= 1
     }
 

@@ -3,8 +3,7 @@
 use super::narration::node_cause;
 use super::pod_changes::PodChange;
 use super::{Mark, NodeHistory, NodeStateFlags, ZoneSample, taint_rate};
-use crate::lenses::events::KeyEvent;
-use crate::lenses::events::describe_refusal;
+use crate::lenses::events::{KeyEvent, describe_refusal};
 use kubeloupe_core::controllers::node_lifecycle::ZoneState;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
@@ -165,7 +164,7 @@ impl NodeHistory {
     }
 
     /// Whether no zone has a ready node (ZN-8).
-    pub(crate) fn is_every_zone_down(&self, position: usize) -> bool {
+    pub fn is_every_zone_down(&self, position: usize) -> bool {
         let mut states = self.zones.iter().filter_map(|zone| zone.at(position)?.state);
         states.all(|state| state == ZoneState::FullDisruption)
     }

@@ -155,7 +155,7 @@ impl NodeHistory {
     }
 
     /// The changes as the events of a figure.
-    pub(crate) fn workload_events(&self) -> impl Iterator<Item = KeyEvent> {
+    pub fn workload_events(&self) -> impl Iterator<Item = KeyEvent> {
         self.workload_changes()
             .into_iter()
             .map(|(Moment { position, time }, verdict)| {

@@ -12,8 +12,7 @@ use crate::dump::draft::{Draft, DraftFacts};
 use crate::dump::leases::Leases;
 use crate::dump::note::Note;
 use crate::wire::epoch::Epoch;
-use kubeloupe_core::object::internal::ConditionMessage;
-use kubeloupe_core::object::internal::Contents;
+use kubeloupe_core::object::internal::{ConditionMessage, Contents};
 use kubeloupe_core::object::{
     DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, Kinds, Name, Names, Object, ObjectKey, Time,
 };

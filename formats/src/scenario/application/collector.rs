@@ -3,9 +3,8 @@
 use super::entry::{Entry, Fault, drop_unread_fields, is_exported, is_running_state, pod_template};
 use super::rendering::ToolFiles;
 use crate::dump::{Accumulator, FileSkipReason, is_truncated_list};
-use crate::error::WarningKind;
 use crate::error::imported::FileLine;
-use crate::error::{LoadError, Problem};
+use crate::error::{LoadError, Problem, WarningKind};
 use crate::input::{
     Checkpoint, Context, DocumentSink, Input, MapReader, ReadError, SingleValueMap, Source, SourceDiagnostic,
 };

@@ -10,8 +10,7 @@ use kubeloupe_core::controllers::node_lifecycle::{NodeFault, RefusedCalls, Refus
 use kubeloupe_core::object::{
     ConditionStatus, DiscoveryFailure, GroupError, GroupFailure, KindId, Name, Object,
 };
-use kubeloupe_core::sim::EventLoss;
-use kubeloupe_core::sim::{Action, Fault};
+use kubeloupe_core::sim::{Action, EventLoss, Fault};
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by;
 

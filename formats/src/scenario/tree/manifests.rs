@@ -2,8 +2,7 @@
 
 use super::lines::{Line, LineError, OBJECT_MARKS, split_object};
 use super::{Expansion, push, set_default};
-use crate::error::MAX_TREE_OBJECTS;
-use crate::error::Problem;
+use crate::error::{MAX_TREE_OBJECTS, Problem};
 use crate::scenario::parse_duration;
 use crate::snapshot::nodes::default_tolerations;
 use kubeloupe_core::kubelet::program::{EXIT_CODE_ANNOTATION, MISSING_IMAGE_ANNOTATION, RUN_TIME_ANNOTATION};

@@ -3,19 +3,15 @@
 mod compare;
 mod render;
 
-use super::check_eq;
-use super::{SymbolTable, compare_response_and_events, render_watch_event};
+use super::{SymbolTable, check_eq, compare_response_and_events, render_watch_event};
 use crate::recording_cluster;
 use kubeloupe_core::apiserver::{Reason, Request, WatchEvent};
-use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::controllers::garbage_collector::{Identity, NodeId};
+use kubeloupe_core::controllers::{ControllerId, ControllerSet};
 use kubeloupe_core::object::Duration;
-use kubeloupe_core::sim::Flags;
-use kubeloupe_core::sim::Latency;
 use kubeloupe_core::sim::{
-    Action, Call, Config, Effect, EventRecord, InformerId, InjectedError, Item, QueueName, QueueReason,
-    Watcher, WorkerId, World,
+    Action, Call, Config, Effect, EventRecord, Flags, InformerId, InjectedError, Item, Latency, QueueName,
+    QueueReason, Watcher, WorkerId, World,
 };
 use kubeloupe_core::versions::{Overrides, Switch};
 use kubeloupe_formats::wire;

@@ -4,11 +4,10 @@ use super::codec::{Codec, EPOCH};
 use super::memory_api::MemoryApi;
 use super::normalize::{compare_logged_errors, merge_duplicates, sorted};
 use super::{check_eq, operation_name, strings};
-use kubeloupe_core::controllers::workloads::Payload;
 use kubeloupe_core::controllers::workloads::deployment::{
     ControllerEvent, DeploymentConfig, DeploymentController, DeploymentEvent, SyncAction,
 };
-use kubeloupe_core::controllers::workloads::{SyncError, WorkloadCache};
+use kubeloupe_core::controllers::workloads::{Payload, SyncError, WorkloadCache};
 use kubeloupe_core::object::{Duration, Facts, KindId, Object, ReplicaSetFacts, Time};
 use kubeloupe_core::queue::QueueConfig;
 use kubeloupe_formats::text::internal::sync_error_message;

@@ -1,4 +1,4 @@
-import tokens from "../../../../engine/style/tokens.css";
+import tokens from "../../../../figures/style/tokens.css";
 import { RESERVE_CSS } from "../../dist/generated/element.js";
 import { create } from "../dom.js";
 import type { Wording } from "../lesson/strings.js";

@@ -1,5 +1,5 @@
 // Writes SVG files as text. Element and attribute names never come from the data, and all values are escaped.
-import tokens from "../../../../engine/style/tokens.css";
+import tokens from "../../../../figures/style/tokens.css";
 import type { Group, Ink } from "../figure-types.js";
 import { fileId } from "../lesson/progress.js";
 import type { Width } from "../lesson/types.js";

@@ -1,4 +1,4 @@
-// Breaks styled text into lines without a font. The estimates are those of `engine/src/picture/measure.rs`.
+// Breaks styled text into lines without a font. The estimates are those of `figures/src/picture/measure.rs`.
 import type { Span } from "../lesson/types.js";
 
 export interface Line {

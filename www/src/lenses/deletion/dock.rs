@@ -3,8 +3,7 @@
 use super::edit::object_title;
 use super::presenter::Content;
 use crate::cluster::Source;
-use crate::components::Prompt;
-use crate::components::RuleLink;
+use crate::components::{Prompt, RuleLink};
 use crate::lenses::deletion::model::{narrate, narrate_request};
 use crate::lenses::deletion::state::{ForecastState, use_deletion, use_forecast, use_playback};
 use crate::lenses::{Dock, use_playing};
@@ -15,7 +14,7 @@ use crate::ui::{Playhead, Terms, Timeline, use_lang};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::kubectl::internal::Input;
-use kubeloupe_engine::picture::Clip;
+use kubeloupe_figures::picture::Clip;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use super::state::View;
 use crate::cluster::{Catalog, ObjectId};
 use kubeloupe_core::object::Name;
-use kubeloupe_engine::figure::DeletionPicture;
+use kubeloupe_figures::figure::DeletionPicture;
 use tiny_sort::stable::sort;
 
 /// A cluster with more objects opens on the objects that are related to the deletion or the selection.

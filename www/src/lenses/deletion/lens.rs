@@ -17,8 +17,8 @@ use crate::lenses::deletion::state::{
 use crate::store::{use_cluster, use_panel, use_shell, use_store};
 use crate::ui::{Activation, PanelState, PanelTab, Stage, StepCommand, use_playhead};
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::figure::{Framing, Viewport};
-use kubeloupe_engine::picture::Point;
+use kubeloupe_figures::figure::{Framing, Viewport};
+use kubeloupe_figures::picture::Point;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;

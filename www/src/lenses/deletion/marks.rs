@@ -3,7 +3,7 @@
 use crate::cluster::{Catalog, Mark, Outcomes};
 use kubeloupe_core::analyse::internal::{ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::object::{Facts, Name};
-use kubeloupe_engine::figure::{DeletionPicture, Forecast};
+use kubeloupe_figures::figure::{DeletionPicture, Forecast};
 
 /// The part of a run that the picture shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,4 +1,4 @@
-use kubeloupe_engine::picture::{Group, Ink, Pen, Rect, svg_file};
+use kubeloupe_figures::picture::{Group, Ink, Pen, Rect, svg_file};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 

@@ -9,10 +9,10 @@ use crate::lenses::deletion::model::{DeletionSession, Frame};
 use crate::lenses::deletion::state::DeletionStores;
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_core::sim::Action;
-use kubeloupe_engine::figure::{
+use kubeloupe_figures::figure::{
     Arrangement, DeletionPicture, Forecast, Framing, Overlays, Playback, Positions, Scope, Step, Viewport,
 };
-use kubeloupe_engine::picture::{Clip, Point, Rect, Transition};
+use kubeloupe_figures::picture::{Clip, Point, Rect, Transition};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use web_sys::Element;

@@ -3,8 +3,7 @@
 use super::state::Comparison;
 use crate::ui::chart::{ChartData, Plot, Series, Unit};
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::lenses::expectations::omitted_safeguards;
-use kubeloupe_engine::lenses::expectations::{Sample, counter_labels, timeline_position};
+use kubeloupe_engine::lenses::expectations::{Sample, counter_labels, omitted_safeguards, timeline_position};
 use kubeloupe_engine::text::format_time;
 use kubeloupe_formats::text::Lang;
 

@@ -2,7 +2,7 @@
 
 use super::state::Motion;
 use crate::ui::{Playhead, use_lang, use_motion};
-use kubeloupe_engine::picture::Clip;
+use kubeloupe_figures::picture::Clip;
 use std::rc::Rc;
 use yew::prelude::*;
 

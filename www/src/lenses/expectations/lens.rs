@@ -21,12 +21,12 @@ use crate::ui::{
     use_job, use_lang, use_playhead,
 };
 use kubeloupe_core::sim::client::Unsimulated;
-use kubeloupe_engine::figure::{ExpectationsPicture, Viewport};
 use kubeloupe_engine::lenses::expectations::{
     caption, comparison_steps, conclusion, key_positions, omitted_safeguards, outcome, wait_caption,
 };
-use kubeloupe_engine::picture::{Clip, Transition};
 use kubeloupe_engine::text::format_clock;
+use kubeloupe_figures::figure::{ExpectationsPicture, Viewport};
+use kubeloupe_figures::picture::{Clip, Transition};
 use kubeloupe_formats::manifest::describe_run_note;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;

@@ -1,4 +1,4 @@
-//! What the controls in the picture do. [`ExpectationsPicture`](kubeloupe_engine::figure::ExpectationsPicture) lists
+//! What the controls in the picture do. [`ExpectationsPicture`](kubeloupe_figures::figure::ExpectationsPicture) lists
 //! their ids.
 
 use super::state::{Comparison, MenuAction, WatchedKind};

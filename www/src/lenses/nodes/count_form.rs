@@ -1,6 +1,6 @@
 use super::fault_form::number;
 use crate::ui::{MenuItem, use_borrowed_focus, use_lang};
-use kubeloupe_engine::picture::Rect;
+use kubeloupe_figures::picture::Rect;
 use std::ops::RangeInclusive;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -5,10 +5,10 @@ use super::workload_menu::count_items;
 use super::{StateProps, text};
 
 use crate::ui::{Menu, MenuItem, command_line, use_lang};
-use kubeloupe_engine::figure::ZoneControl;
 use kubeloupe_engine::lenses::nodes::{NodeHistory, NodeStateFlags, PodFate};
-use kubeloupe_engine::picture::Rect;
 use kubeloupe_engine::text::format_time;
+use kubeloupe_figures::figure::ZoneControl;
+use kubeloupe_figures::picture::Rect;
 use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! Chooses the messages for faults and outcomes.
 
 use super::state::{FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState, ScriptedAction};
-use kubeloupe_formats::text::internal::describe_command;
+use kubeloupe_formats::text::internal::{describe_command, describe_request};
 
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Action;
@@ -9,7 +9,6 @@ use kubeloupe_engine::document::UserAction;
 use kubeloupe_engine::lenses::nodes::{NodeHistory, NodeReport, Roster};
 use kubeloupe_engine::text::{format_duration, format_time};
 use kubeloupe_formats::text::Lang;
-use kubeloupe_formats::text::internal::describe_request;
 
 /// An outcome counts more zones than this instead of naming them.
 const MAX_NAMED_ZONES: usize = 2;

@@ -7,7 +7,7 @@ use crate::components::ArticleLink;
 use crate::state::{WrittenWorkload, new_budget};
 use crate::ui::{Drawer, Menu, MenuItem, use_lang};
 use kubeloupe_engine::document::ChangeName;
-use kubeloupe_engine::picture::Rect;
+use kubeloupe_figures::picture::Rect;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire::reference::ObjectRef;
 use wasm_bindgen_futures::spawn_local;

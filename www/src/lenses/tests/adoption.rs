@@ -1,7 +1,7 @@
 //! The picture of a part of the cluster follows what a new owner adopts.
 
 use super::*;
-use kubeloupe_engine::figure::{DeletionPicture, Scope, Viewport};
+use kubeloupe_figures::figure::{DeletionPicture, Scope, Viewport};
 
 #[test]
 fn a_picture_of_one_workload_has_the_pods_that_its_successor_adopts() {

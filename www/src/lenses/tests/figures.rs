@@ -6,7 +6,7 @@ use expect_test::expect;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_engine::document::{RunMoment, UserAction};
-use kubeloupe_engine::lesson::{FigureWarning, FigureWriter, Layout, WrittenFigure};
+use kubeloupe_figures::lesson::{FigureWarning, FigureWriter, Layout, WrittenFigure};
 use nodes::{FaultKind, FaultTarget};
 
 const SHOP: &str = "
@@ -113,7 +113,7 @@ impl Sitting {
             None,
         )
         .unwrap();
-        let layout = Layout::from(kubeloupe_engine::figure::Width::Wide);
+        let layout = Layout::from(kubeloupe_figures::figure::Width::Wide);
         let outline = fresh.outline("en", layout);
         assert!(
             outline == written.script.as_ref().unwrap().outline("en", layout),

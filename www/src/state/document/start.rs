@@ -9,7 +9,7 @@ use kubeloupe_core::sim::Config;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_engine::document::Document;
 use kubeloupe_engine::document::initial::InitialState;
-use kubeloupe_engine::figure::Positions;
+use kubeloupe_figures::figure::Positions;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::scenario::Scenario;

@@ -2,7 +2,7 @@
 
 use super::detect::is_scenario_text;
 use super::{Input, Inputs};
-use kubeloupe_engine::lesson;
+use kubeloupe_figures::lesson;
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::scenario::internal::has_tree_or_steps;
 use kubeloupe_puzzle::is_puzzle;

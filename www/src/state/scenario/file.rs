@@ -1,7 +1,7 @@
 //! The text of a scenario file, with the files that it references.
 
 use kubeloupe_core::versions::internal::COMPARED_MINORS;
-use kubeloupe_engine::figure::Framing;
+use kubeloupe_figures::figure::Framing;
 use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::Scenario;

@@ -10,7 +10,7 @@ use flate2::write::DeflateEncoder;
 use kubeloupe_core::analyse::Cascade;
 
 use kubeloupe_core::versions::SUPPORTED_MINORS;
-use kubeloupe_engine::figure::{DeletionPicture, Positions};
+use kubeloupe_figures::figure::{DeletionPicture, Positions};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::versions::parse_minor;
 use serde_json::Value;

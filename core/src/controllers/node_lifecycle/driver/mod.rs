@@ -13,10 +13,9 @@ use super::lifecycle::node_of;
 use super::{Kubelets, NodeContext, NodeKinds, NodeLifecycle, TaintEviction};
 use crate::informer::Delivery;
 use crate::model::{
-    Actor, Cluster, Config, Digester, Effect, Effects, InformerId, NodeAction, NodeEffect, NodeFault,
-    NodeSwitches, NodesConfig, RefusedCalls, Rule, WatchEvent, Watcher, ZoneKey,
+    Actor, Cluster, Config, ControllerId, ControllerSet, Digester, Effect, Effects, InformerId, NodeAction,
+    NodeEffect, NodeFault, NodeSwitches, NodesConfig, RefusedCalls, Rule, WatchEvent, Watcher, ZoneKey,
 };
-use crate::model::{ControllerId, ControllerSet};
 use crate::object::{KindId, Name, Object, Time};
 use alloc::boxed::Box;
 use alloc::vec::Vec;

@@ -2,8 +2,7 @@
 //! [`kubeloupe_core::controllers::workloads::history`].
 
 use super::{Replay, array_or_empty, sortable_time, text};
-use crate::replay::hash::RECORDED_MINOR;
-use crate::replay::hash::{as_i32, template_from_json};
+use crate::replay::hash::{RECORDED_MINOR, as_i32, template_from_json};
 use kubeloupe_core::controllers::workloads::history::{Controller, LabelledPod, Parent, Revision};
 use kubeloupe_core::hash::Template;
 use kubeloupe_core::hash::internal::{Form, IntegerFormat, PreparedTemplate, prepare, revision_data};

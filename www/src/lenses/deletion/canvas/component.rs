@@ -10,7 +10,7 @@ use crate::lenses::deletion::state::{DeletionStores, use_deletion, use_forecast}
 use crate::ui::{Icon, Shape, use_job, use_lang};
 use gloo_events::{EventListener, EventListenerOptions};
 use kubeloupe_core::slices::WorkBudget;
-use kubeloupe_engine::picture::Rect;
+use kubeloupe_figures::picture::Rect;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -2,7 +2,7 @@
 
 use super::Surface;
 use crate::graph::{Direction, Node};
-use kubeloupe_engine::picture::Point;
+use kubeloupe_figures::picture::Point;
 use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent, WheelEvent};
 
 pub const ZOOM_STEP: f64 = 1.4;

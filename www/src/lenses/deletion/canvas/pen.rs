@@ -1,6 +1,6 @@
 use crate::lenses::deletion::palette::Palette;
 use js_sys::Array;
-use kubeloupe_engine::picture::{Anchor, Ink, Line, PathSegment, Pen, Rect, Stroke};
+use kubeloupe_figures::picture::{Anchor, Ink, Line, PathSegment, Pen, Rect, Stroke};
 use wasm_bindgen::JsValue;
 use web_sys::CanvasRenderingContext2d;
 

@@ -2,7 +2,7 @@ use super::pen::CanvasPen;
 use crate::cluster::ObjectId;
 use crate::graph::{Camera, Node, Pointers, Region, Scene, Styles, paint};
 use crate::lenses::deletion::palette::Palette;
-use kubeloupe_engine::picture::{Group, Point, Rect, Size};
+use kubeloupe_figures::picture::{Group, Point, Rect, Size};
 use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

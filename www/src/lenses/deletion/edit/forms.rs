@@ -7,7 +7,7 @@ use crate::lenses::deletion::model::{
 };
 use crate::ui::use_lang;
 use kubeloupe_engine::document::initial::ObjectField;
-use kubeloupe_engine::picture::Rect;
+use kubeloupe_figures::picture::Rect;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;

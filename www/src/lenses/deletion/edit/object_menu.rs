@@ -10,7 +10,7 @@ use crate::ui::{Menu, MenuItem, command_line, use_lang};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::{Facts, ObjectMeta};
 use kubeloupe_core::sim::World;
-use kubeloupe_engine::picture::Rect;
+use kubeloupe_figures::picture::Rect;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire::object_json;
 use std::rc::Rc;

@@ -2,7 +2,7 @@ use super::{Editor, object_title};
 use crate::cluster::{ObjectId, Source};
 use crate::lenses::deletion::model::{Change, MenuAction};
 use crate::ui::{Menu, MenuItem, command_line, use_lang};
-use kubeloupe_engine::picture::Rect;
+use kubeloupe_figures::picture::Rect;
 use std::rc::Rc;
 use yew::prelude::*;
 

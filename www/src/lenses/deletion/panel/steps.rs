@@ -6,7 +6,7 @@ use crate::store::{use_cluster, use_shell};
 use crate::text::{describe_action, why_possible};
 use crate::ui::{StepList, StepRow, StepTarget, use_job, use_lang};
 use kubeloupe_core::sim::{Action, Schedule, Watcher};
-use kubeloupe_engine::figure::Framing;
+use kubeloupe_figures::figure::Framing;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 

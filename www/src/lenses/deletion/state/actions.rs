@@ -6,10 +6,9 @@ use crate::lenses::deletion::model::{MenuAction, Rejection, RejectionReason, Wor
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Duration;
 use kubeloupe_engine::document::{ChangeName, Operation, RunMoment};
-use kubeloupe_engine::figure::desired_replicas;
-use kubeloupe_engine::kubectl::internal::Environment;
-use kubeloupe_engine::kubectl::internal::{Completion, Input, Reply, Shell};
+use kubeloupe_engine::kubectl::internal::{Completion, Environment, Input, Reply, Shell};
 use kubeloupe_engine::kubectl::{self, Context};
+use kubeloupe_figures::figure::desired_replicas;
 use kubeloupe_formats::diagnosis::internal::shell_word;
 
 impl DeletionStores {

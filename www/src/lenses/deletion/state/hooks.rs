@@ -4,7 +4,7 @@ use super::{DeletionStores, DrawingState, ForecastState, PlaybackState, PolicyFo
 use crate::cluster::ObjectId;
 use crate::store::{use_cluster, use_observed};
 use crate::ui::use_job;
-use kubeloupe_engine::figure::Positions;
+use kubeloupe_figures::figure::Positions;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use crate::lenses::deletion::model::Workspace;
 
 use crate::store::{ClusterStore, Observable};
 use kubeloupe_core::sim::World;
-use kubeloupe_engine::figure::Positions;
+use kubeloupe_figures::figure::Positions;
 use std::cell::RefCell;
 use std::rc::Rc;
 

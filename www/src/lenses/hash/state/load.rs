@@ -147,5 +147,5 @@ fn scenario_objects(file: &Input) -> Option<String> {
         name: &file.name,
         bytes: &file.bytes,
     })?;
-    kubeloupe_engine::figure::scenario_objects(source)
+    kubeloupe_figures::figure::scenario_objects(source)
 }

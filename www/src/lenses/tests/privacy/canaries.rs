@@ -2,7 +2,7 @@
 
 use super::*;
 use expect_test::expect_file;
-use kubeloupe_engine::lesson::{Layouts, publish};
+use kubeloupe_figures::lesson::{Layouts, publish};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::privacy::Filter;
 use kubeloupe_formats::scenario::internal::read_trees;

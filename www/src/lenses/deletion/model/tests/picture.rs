@@ -4,8 +4,8 @@ use super::*;
 use crate::lenses::deletion::marks::{Phase, effects, mark_of};
 use crate::lenses::deletion::panel::short_reason;
 use kubeloupe_core::sim::World;
-use kubeloupe_engine::figure::{DeletionPicture, Drawing, Overlays, Playback, Scope, Step, Viewport};
-use kubeloupe_engine::picture::{Group, Shape};
+use kubeloupe_figures::figure::{DeletionPicture, Drawing, Overlays, Playback, Scope, Step, Viewport};
+use kubeloupe_figures::picture::{Group, Shape};
 use serde_json::json;
 use std::collections::BTreeSet;
 
@@ -228,7 +228,7 @@ fn an_unavailable_api_is_a_cause_of_a_stuck_namespace() {
         let uid = source.catalog.get(namespace).identity.uid;
         assert_eq!(
             mark_of(&source.catalog, &outcomes, Phase::End, uid),
-            Some(kubeloupe_engine::figure::Forecast::Stuck {
+            Some(kubeloupe_figures::figure::Forecast::Stuck {
                 is_root_blocker: false
             })
         );

@@ -4,8 +4,7 @@ use crate::cluster::{Catalog, Mark, ObjectStatus, Outcomes, StuckState, main_rea
 use crate::components::{FateMark, RuleLink};
 use crate::text::{explain, format_time, kind_and_name, outcome_sentence};
 use kubeloupe_core::analyse::internal::{ObjectOutcome, Verdict, WaitsFor};
-use kubeloupe_core::object::DiscoveryFailure;
-use kubeloupe_core::object::Object;
+use kubeloupe_core::object::{DiscoveryFailure, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::error::imported;
 use kubeloupe_formats::text::Lang;

@@ -6,7 +6,7 @@ use super::entry::Drawing;
 use crate::lenses::deletion::model::{Edit, Rejection, RejectionReason, StoredDrawing, edited};
 use crate::state::{LinkError, SavedState, SharedCluster, Start};
 use kubeloupe_engine::document::{ChangeName, RunMoment};
-use kubeloupe_engine::figure::Positions;
+use kubeloupe_figures::figure::Positions;
 
 impl DrawingStore {
     /// Edits the initial state of the open cluster. The user's actions run again, except a deletion that was only played.

@@ -4,8 +4,8 @@ use super::*;
 use crate::cluster::Sample;
 use crate::lenses::deletion::model::read_state;
 use kubeloupe_engine::document::Operation;
-use kubeloupe_engine::figure::{ExpectationsPicture, Viewport};
 use kubeloupe_engine::lenses::expectations::{comparison_steps, outcome};
+use kubeloupe_figures::figure::{ExpectationsPicture, Viewport};
 use serde_json::{Value, json};
 
 fn first_sample(minor: u32) -> Editor<Setup> {

@@ -2,7 +2,7 @@
 
 use super::*;
 
-use kubeloupe_engine::figure::{Viewport, ZonePicture};
+use kubeloupe_figures::figure::{Viewport, ZonePicture};
 
 const VIEWPORT: Viewport = Viewport {
     width: 1440.0,

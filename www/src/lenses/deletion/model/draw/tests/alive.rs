@@ -5,8 +5,8 @@ use crate::cluster::ObjectStatus;
 use crate::lenses::deletion::model::{MenuAction, owner_of};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_engine::document::{Editor, Operation};
-use kubeloupe_engine::figure::{DeletionPicture, Overlays, Scope, Step, Viewport};
-use kubeloupe_engine::picture::{Ink, Shape};
+use kubeloupe_figures::figure::{DeletionPicture, Overlays, Scope, Step, Viewport};
+use kubeloupe_figures::picture::{Ink, Shape};
 use serde_json::json;
 
 /// Draws each object below the previous one of another kind, and loads the cluster after each edit.

@@ -1,0 +1,385 @@
+//! Writes the caption of a scene that has none, in the words of the workbench's steps.
+//!
+//! A caption tells what has happened since the previous scene: the actions, the event in the picture, and the causes that
+//! have no scene of their own. The last scene of a command also says how the command ends.
+
+use super::outcome;
+use super::reasons::Comparison;
+use crate::figure::Story;
+use crate::lesson::Text;
+use crate::lesson::cursor::Cursor;
+use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_engine::lenses::Lens;
+use kubeloupe_engine::lenses::events::{KeyEvent, UnfinishedDrain, join_sentences};
+use kubeloupe_engine::lenses::nodes::narration::{select, sentences};
+use kubeloupe_engine::lenses::nodes::{KEY_STEP_WINDOW, NodeStep};
+use kubeloupe_engine::text::format_countdown;
+use kubeloupe_formats::text::Lang;
+use tiny_sort::stable::sort_by_key;
+
+const MAX_ACTIONS: usize = 4;
+/// The most events of the deletion view that a caption tells besides its own.
+const MAX_CAUSES: usize = 2;
+/// The events of the deletion view that a caption describes even if they have no scene, the most important first.
+const CAUSES: [&str; 6] = [
+    "refused",
+    "evictionCancelled",
+    "volume",
+    "status",
+    "referenceAdded",
+    "referenceRemoved",
+];
+/// The events that a caption describes instead of a routine one.
+const SUBSTITUTES: [&str; 5] = [
+    "nodeNotReady",
+    "evictionScheduled",
+    "terminating",
+    "created",
+    "finalizerRemoved",
+];
+/// A part of a caption names its time if the previous part is further away.
+const SAME_MOMENT: Duration = Duration::from_secs(1);
+
+/// One or more sentences about one moment.
+struct Part {
+    position: usize,
+    time: Time,
+    text: String,
+    is_action: bool,
+    /// Whether it states a result that the picture shows, which needs no time.
+    is_result: bool,
+}
+
+impl Part {
+    fn of(event: &KeyEvent, lang: Lang) -> Self {
+        Part {
+            position: event.position,
+            time: event.time,
+            text: event.caption(lang).to_owned(),
+            is_action: event.name == "request" || event.consequences.is_some(),
+            is_result: false,
+        }
+    }
+}
+
+/// The part of a run that one caption covers.
+pub(super) struct Passage<'a> {
+    pub cursor: &'a Cursor,
+    /// The position of the previous scene.
+    pub since: usize,
+    /// The event in the picture. At a time between events, it has no caption.
+    pub event: &'a KeyEvent,
+    /// If this is the last scene of a command, the run without that command.
+    pub before_command: Option<&'a Story>,
+}
+
+impl Passage<'_> {
+    pub(super) fn caption(&self) -> Text {
+        Text::literal(|lang| match self.event.name {
+            "start" => outcome::describe_start(self.cursor, lang),
+            _ => self.text(lang),
+        })
+    }
+
+    fn text(&self, lang: Lang) -> String {
+        let (story, event, shown) = (&*self.cursor.story, self.event, self.cursor.event());
+        let end = self.completed_command().map_or(shown.position, |_| usize::MAX);
+        let is_covered = |position: usize| self.since < position && position <= end;
+        let is_end = self.cursor.moment == story.last_moment();
+        let lists_objects = is_end && story.lens() == Lens::Deletion && event.consequences.is_none();
+        let outcome = self.outcome(lists_objects, lang);
+
+        let (mut parts, is_own_told) = match story.lens() {
+            Lens::Nodes => self.node_steps(&is_covered, !outcome.is_empty(), lang),
+            Lens::Deletion => (self.causes(&is_covered, lang), false),
+            _ => self.latest_event(&is_covered, lang),
+        };
+        let says_more = !outcome.is_empty() || parts.iter().any(|part| shown.time - part.time <= SAME_MOMENT);
+        let is_replaced = match event.name {
+            "end" => self.is_end_replaced(&parts, &outcome, lang),
+            _ => is_own_told || (event.is_routine || event.position == self.since) && says_more,
+        };
+        let actions = story.actions.iter().filter(|action| {
+            let is_own = action.position == event.position
+                && (event.consequences.is_some() || action.title(lang) == event.title(lang));
+            is_covered(action.position) && !is_own && !self.cursor.draft.appearance.hides(&action.subject)
+        });
+        parts.splice(
+            ..0,
+            actions.take(MAX_ACTIONS).map(|action| Part::of(action, lang)),
+        );
+        // Only the deletion view has a scene for each object of an action.
+        let whole = story.actions.iter().find(|action| {
+            action.position == event.position
+                && event.name == "request"
+                && story.lens() != Lens::Deletion
+                && !event.caption(lang).contains(&action.title(lang))
+        });
+        let own = Some(Part::of(whole.unwrap_or(event), lang)).filter(|_| !is_replaced);
+        let (ending, own) = if event.name == "end" {
+            (own, None)
+        } else {
+            (None, own)
+        };
+        parts.extend(own);
+        // An action of several requests has effects before its last one.
+        let starts = Vec::from_iter(parts.iter().map(|part| (part.time, part.position)));
+        sort_by_key(&mut parts, |part| match part.is_action {
+            true => (
+                starts
+                    .iter()
+                    .filter(|start| (0..=KEY_STEP_WINDOW.0).contains(&(start.0 - part.time).0))
+                    .map(|start| start.1)
+                    .min(),
+                0,
+                part.position,
+            ),
+            false => (Some(part.position), 1, 0),
+        });
+
+        let is_waiting = self.cursor.moment.time.is_some()
+            && parts
+                .last()
+                .is_none_or(|last| shown.time - last.time > SAME_MOMENT);
+        let wait = is_waiting.then(|| tr!(lang, lesson_time_passes, time = clock(shown.time, lang)));
+        let rest = [ending.map(|part| part.text), Some(outcome), wait]
+            .into_iter()
+            .flatten();
+        let text = rest.fold(join(parts, shown.time, lang), |text, next| {
+            join_sentences(text, &next, lang)
+        });
+        self.with_unfinished_drain(text, lang)
+    }
+
+    /// [`Self::before_command`], unless the scene is at a time, where the next command interrupts the run.
+    fn completed_command(&self) -> Option<&Story> {
+        self.before_command.filter(|_| self.cursor.moment.time.is_none())
+    }
+
+    /// How the command ends, and why. It can be empty.
+    fn outcome(&self, lists_objects: bool, lang: Lang) -> String {
+        let (cursor, story) = (self.cursor, &self.cursor.story);
+        let is_drawn = matches!(story.lens(), Lens::Deletion | Lens::Nodes);
+        let Some(earlier) = self.before_command.filter(|_| is_drawn) else {
+            return String::new();
+        };
+        let comparison = Comparison {
+            earlier,
+            cursor,
+            lang,
+        };
+        let mut sentences = Vec::from_iter(comparison.selection());
+        // With lanes, the steps of the workloads tell all this.
+        if self.completed_command().is_some()
+            && story
+                .events()
+                .iter()
+                .all(|event| !event.name.starts_with("workload"))
+        {
+            sentences.push(outcome::describe(earlier, cursor, lists_objects, lang));
+            sentences.extend(comparison.reasons());
+        }
+        if sentences.concat().is_empty() && self.event.name == "end" && self.is_uneventful() {
+            sentences.extend(outcome::describe_end(cursor, lang));
+        }
+        sentences
+            .iter()
+            .fold(String::new(), |text, next| join_sentences(text, next, lang))
+    }
+
+    /// Whether a run in the nodes view has nothing but requests and completed drains, so its `end` event has no news.
+    fn is_uneventful(&self) -> bool {
+        let story = &self.cursor.story;
+        let is_news = |event: &KeyEvent| match event.name {
+            "evicted" => event.detail != "drain",
+            "drainEnded" => event.detail != "drained",
+            name => [
+                "nodeDown",
+                "nodeNotReady",
+                "fault",
+                "cacheStalled",
+                "workloadAffected",
+            ]
+            .contains(&name),
+        };
+        story.lens() == Lens::Nodes
+            && UnfinishedDrain::of(story.world()).is_none()
+            && !story.events().iter().any(is_news)
+    }
+
+    /// Whether the rest of the caption says more than the `end` event.
+    fn is_end_replaced(&self, parts: &[Part], outcome: &str, lang: Lang) -> bool {
+        let (story, caption) = (&self.cursor.story, self.event.caption(lang));
+        let has_event = |name| story.events().iter().any(|event| event.name == name);
+        match story.lens() {
+            Lens::Deletion => self.event.detail == "done" && !outcome.is_empty() && !has_event("volume"),
+            Lens::Nodes => {
+                let is_told =
+                    |step: &&NodeStep| parts.iter().any(|part| part.text.contains(step.title(lang)));
+                let is_repeated =
+                    |step: &NodeStep| caption == tr!(lang, workloads_end, summary = step.title(lang));
+                story.node_steps.iter().filter(is_told).any(is_repeated)
+                    || self.is_uneventful() && !outcome.is_empty()
+            }
+            _ => false,
+        }
+    }
+
+    /// Also returns whether they include the scene's own event.
+    fn node_steps(
+        &self,
+        is_covered: &dyn Fn(usize) -> bool,
+        has_outcome: bool,
+        lang: Lang,
+    ) -> (Vec<Part>, bool) {
+        let steps = select(&self.cursor.story.node_steps, is_covered, self.event, has_outcome);
+        let mut position = 0;
+        let parts = steps
+            .iter()
+            .zip(sentences(&steps, |_| true, lang))
+            .map(|(step, text)| {
+                // Simultaneous steps keep the order of cause and effect.
+                position = step.position.max(position);
+                Part {
+                    position,
+                    time: step.time,
+                    text,
+                    is_action: false,
+                    is_result: step.is_result(),
+                }
+            });
+        (
+            parts.collect(),
+            steps.iter().any(|step| step.stands_for(self.event)),
+        )
+    }
+
+    /// At a time between events, the last important event since the previous scene.
+    fn latest_event(&self, is_covered: &dyn Fn(usize) -> bool, lang: Lang) -> (Vec<Part>, bool) {
+        let mut events = self
+            .cursor
+            .story
+            .events()
+            .iter()
+            .filter(|_| self.cursor.moment.time.is_some());
+        let latest = events.rfind(|event| {
+            event.important
+                && is_covered(event.position)
+                && event.name != "end"
+                && event.consequences.is_none()
+        });
+        (Vec::from_iter(latest.map(|event| Part::of(event, lang))), false)
+    }
+
+    /// The events of the deletion view that explain the picture. After an action, the first of each kind stands for all.
+    fn causes(&self, is_covered: &dyn Fn(usize) -> bool, lang: Lang) -> Vec<Part> {
+        let (story, own) = (&self.cursor.story, self.event);
+        let lacks_news = own.is_routine || self.cursor.moment.time.is_some();
+        let rank = |event: &KeyEvent| {
+            // The deletion of an owner explains that of its dependents.
+            let is_deletion = event.name == "terminating" && !event.subject.starts_with("Pod ");
+            let is_substitute = (lacks_news || is_deletion) && event.position <= own.position;
+            let mut names = CAUSES.iter().chain(SUBSTITUTES.iter().filter(|_| is_substitute));
+            names.position(|name| *name == event.name)
+        };
+        let is_alike = |one: &KeyEvent, other: &KeyEvent| {
+            let key = |event: &KeyEvent| event.subject.split(' ').next().map(str::to_owned);
+            (one.name, &one.detail) == (other.name, &other.detail) && key(one) == key(other)
+        };
+        let (mut firsts, mut causes) = (Vec::<&KeyEvent>::new(), Vec::new());
+        for event in story.events() {
+            if event.name == "request" {
+                firsts.clear();
+            }
+            let is_shown = !event.is_bookkeeping && !self.cursor.draft.appearance.hides(&event.subject);
+            if rank(event).is_none() || !is_shown || firsts.iter().any(|first| is_alike(first, event)) {
+                continue;
+            }
+            firsts.push(event);
+            let is_by_action = story
+                .actions
+                .iter()
+                .any(|action| action.position == event.position);
+            if is_covered(event.position)
+                && !is_by_action
+                && event.consequences.is_none()
+                && !is_alike(event, own)
+            {
+                causes.push(event);
+            }
+        }
+        sort_by_key(&mut causes, |event| rank(event));
+        // Substitutes are needed only if there is no cause.
+        let cause_count = causes.partition_point(|event| CAUSES.contains(&event.name));
+        causes.truncate(if cause_count > 0 {
+            cause_count.min(MAX_CAUSES)
+        } else {
+            MAX_CAUSES
+        });
+        causes.into_iter().map(|event| Part::of(event, lang)).collect()
+    }
+
+    /// Adds what blocks a drain to the last caption of a command, unless `text` says it.
+    fn with_unfinished_drain(&self, text: String, lang: Lang) -> String {
+        let (Some(earlier), story) = (self.completed_command(), &self.cursor.story) else {
+            return text;
+        };
+        let Some(drain) = UnfinishedDrain::of(story.world()) else {
+            return text;
+        };
+        let is_new =
+            UnfinishedDrain::of(earlier.world()).is_none_or(|old| old.state(lang) != drain.state(lang));
+        let cause = (is_new && story.lens() != Lens::Nodes).then(|| drain.cause(lang));
+        let missing = [drain.state(lang)].into_iter().chain(cause);
+        missing.fold(text, |text, sentence| match text.contains(&sentence) {
+            true => text,
+            false => join_sentences(text, &sentence, lang),
+        })
+    }
+}
+
+fn clock(time: Time, lang: Lang) -> String {
+    format_countdown(
+        lang,
+        Duration::from_secs(kubeloupe_engine::lenses::nodes::round_to_seconds(
+            time - Time::START,
+        )),
+    )
+}
+
+/// Joins the parts of a caption whose picture shows the time `now`.
+fn join(parts: Vec<Part>, now: Time, lang: Lang) -> String {
+    let mut previous = now;
+    parts.into_iter().fold(String::new(), |text, mut part| {
+        let gap = (part.time - std::mem::replace(&mut previous, part.time)).0.abs();
+        if gap > SAME_MOMENT.0
+            && !part.is_action
+            && !(part.is_result && (now - part.time).0.abs() <= SAME_MOMENT.0)
+        {
+            // Any other first word is a name or a kind.
+            if [
+                "The ",
+                "A ",
+                "An ",
+                "Every ",
+                "No ",
+                "You ",
+                "Its ",
+                "Budget ",
+                "Eviction ",
+            ]
+            .iter()
+            .any(|word| part.text.starts_with(word))
+            {
+                part.text[..1].make_ascii_lowercase();
+            }
+            part.text = tr!(
+                lang,
+                lesson_at_time,
+                time = clock(part.time, lang),
+                sentence = &part.text
+            );
+        }
+        join_sentences(text, &part.text, lang)
+    })
+}

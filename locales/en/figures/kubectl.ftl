@@ -1,0 +1,1 @@
+shell_taken_literally = This command has an unset variable or other shell syntax that cannot be expanded, so it was taken as text. A real shell would expand it. Set the variable, put the text in single quotes, or write <<'EOF'.
