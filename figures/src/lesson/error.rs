@@ -20,7 +20,7 @@ pub struct LessonError {
     /// The path of the field, such as `lesson.steps[2].at`. It is empty for the whole file.
     pub field: String,
     /// The message in each language, in the order of `Lang::ALL`.
-    messages: [String; 2],
+    messages: Box<[String; 2]>,
     /// Warnings that may explain the error. [`LessonError::locate`] adds them to the message.
     causes: Box<[LessonError]>,
     /// Whether the field is a step's valid `at`, whose moment does not come.
@@ -33,7 +33,7 @@ impl LessonError {
             file: String::new(),
             line: 0,
             field: field.into(),
-            messages: Lang::ALL.map(message),
+            messages: Lang::ALL.map(message).into(),
             causes: Box::default(),
             is_missed_moment: false,
         }

@@ -45,10 +45,12 @@ pub fn measure_outage(outage: Outage) -> OutageCost {
     let memory_before = resident_memory();
     let mut cluster = empty_cluster();
     let objects = nodes_and_pods(&mut cluster, outage);
-    let mut config = Config::default();
-    config.controllers = kubeloupe_core::controllers::ControllerSet::BASIC
-        .with(ControllerId::NodeLifecycle)
-        .with(ControllerId::TaintEviction);
+    let config = Config {
+        controllers: kubeloupe_core::controllers::ControllerSet::BASIC
+            .with(ControllerId::NodeLifecycle)
+            .with(ControllerId::TaintEviction),
+        ..Config::default()
+    };
     let zone = ZoneKey {
         region: Name::EMPTY,
         zone: cluster.names.find("zone-0").expect("the first zone has nodes"),
