@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v2
 generate: { zones: 2, nodesPerZone: 5, podsPerNode: 1 }
-actions: [&zoneBFails { fault: { zoneOutage: { zone: zone-b } } }]
+actions: [{ fault: { zoneOutage: { zone: zone-b } } }]
 until: 13m
 lesson:
   title:
@@ -21,7 +21,7 @@ lesson:
       assert: [{ happens: tainted, times: 5 }]
       options:
         - label: { en: Disconnect `zone-a`, zh: 断开 `zone-a` }
-          actions: [&zoneAFails { fault: { zoneOutage: { zone: zone-a } } }]
+          actions: [{ fault: { zoneOutage: { zone: zone-a } } }]
       count: evictionCancelled Pod default/zone-b-*
       choices:
         - value: 0
@@ -112,7 +112,11 @@ lesson:
             assert: [{ happens: tainted Node zone-b-*, times: 5, at: 122s..136s }]
         default: 0.1
         set: { flags: { node-eviction-rate: $value }, until: 3m }
-        actions: [*zoneAFails, *zoneBFails, &zoneAReturns { at: 2m, fault: { zoneRecovers: { zone: zone-a } } }]
+        # At time 0, all heartbeats are in step, so one health check would find every node failed.
+        actions:
+          - &zoneAFailsEarly { at: 4s, fault: { zoneOutage: { zone: zone-a } } }
+          - &zoneBFailsEarly { at: 4s, fault: { zoneOutage: { zone: zone-b } } }
+          - &zoneAReturns { at: 2m, fault: { zoneRecovers: { zone: zone-a } } }
         at: 142s
         plot: { label: { en: Tainted nodes in `zone-b`, zh: "`zone-b` 中带污点的节点数" }, count: tainted Node zone-b-* }
     - pictureOf: 4
@@ -126,8 +130,8 @@ lesson:
     set:
       until: 8m
       actions:
-        - *zoneAFails
-        - *zoneBFails
+        - *zoneAFailsEarly
+        - *zoneBFailsEarly
         - *zoneAReturns
         - { at: 3m, fault: { zoneRecovers: { zone: zone-b } } }
         - { at: 5m, fault: { zoneOutage: { zone: zone-a, count: 2 } } }

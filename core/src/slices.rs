@@ -5,7 +5,7 @@
 //! [`run_to_completion`] runs it to the end.
 //!
 //! ```
-//! use crate::slices::{Job, WorkBudget};
+//! use kubeloupe_core::slices::{Job, WorkBudget};
 //!
 //! let mut job = Job::new(async {
 //!     let (mut work_budget, mut sum) = (WorkBudget::default(), 0_u64);

@@ -1,4 +1,4 @@
-//! All built-in content runs in an authored cluster with all controllers, so that it behaves like a user's drawing.
+//! All built-in content runs in an applied cluster with all controllers, so that it behaves like a user's drawing.
 
 use crate::challenge_routes::start_built_in;
 use crate::common::source;
@@ -26,12 +26,15 @@ const FOLDERS: [&str; 13] = [
     "www/samples",
 ];
 
+/// A file or a block with none of these is no scenario.
+const CLUSTER_FIELDS: [&str; 5] = ["objects", "files", "generate", "zones", "lesson"];
+
 /// Whether a scenario, or any `set` of its lesson, chooses controllers or another kind of cluster.
 fn reduces_cluster(value: &Value) -> bool {
     match value {
         Value::Object(fields) => fields.iter().any(|(key, field)| match key.as_str() {
             "controllers" | "snapshot" | "enable-garbage-collector" => true,
-            "authored" => field != true,
+            "start" => field != "applied",
             _ => reduces_cluster(field),
         }),
         Value::Array(items) => items.iter().any(reduces_cluster),
@@ -54,12 +57,12 @@ fn scenarios_in(path: &Path) -> Vec<Value> {
         .into_iter()
         .filter_map(|text| read_expanded(source(text), Limits::default()).ok());
     files
-        .filter(|file| file["kubeloupe"] == "v1" && file["puzzle"].is_null())
+        .filter(|file| file["puzzle"].is_null() && CLUSTER_FIELDS.iter().any(|key| !file[key].is_null()))
         .collect()
 }
 
 #[test]
-fn all_content_is_authored_and_runs_all_controllers() {
+fn all_content_is_applied_and_runs_all_controllers() {
     let mut rejected = Vec::new();
     for folder in FOLDERS {
         let mut count = 0;
@@ -67,7 +70,7 @@ fn all_content_is_authored_and_runs_all_controllers() {
             let path = entry.unwrap().path();
             for file in scenarios_in(&path) {
                 count += 1;
-                if file["authored"] != true || reduces_cluster(&file) {
+                if reduces_cluster(&file) {
                     rejected.push(path.clone());
                 }
             }
@@ -76,7 +79,7 @@ fn all_content_is_authored_and_runs_all_controllers() {
     }
     assert!(
         rejected.is_empty(),
-        "add `authored: true`, and remove `controllers`: {rejected:#?}"
+        "remove `start`, `snapshot` and `controllers`: {rejected:#?}"
     );
 }
 

@@ -44,10 +44,11 @@ fn captions_say_why_a_gate_closes_and_reopens() {
     expect![[r#"
         At first, Deployment web has 12 ready Pods.
         You fail 3 nodes of zone-a. The heartbeats stop. That leaves fewer Pods than desired for web.
-        3 nodes are Unknown. No heartbeat was seen for 50 s. zone-a stops tainting. 3 of 4 nodes are not ready, which reaches the threshold of 55%. In a zone of at most 50 nodes, that closes the gate. Real clusters may taint a node first. web stays at 9 of 12. The zone's gate is closed, so evictions stop.
+        3 nodes are Unknown. No heartbeat was seen for 50 s. zone-a-01 is tainted. It wins a race: the controller queues failed nodes before it closes the gate, so one usually gets through.
+        At 50 s, zone-a stops tainting. 3 of 4 nodes are not ready, which reaches the threshold of 55%. In a zone of at most 50 nodes, that closes the gate. At 5 min 50 s, web-57d9664db9-nkqc4 is evicted. Its toleration of the NoExecute taint ends. web stays at 10 of 12. The zone's gate is closed, so evictions stop.
         You fail zone-a-04. The heartbeats stop.
-        At 1 min 35 s, zone-a-04 is Unknown. No heartbeat was seen for 50 s. zone-a speeds up to 1 node every 10 s. The whole zone is down while another is up, so the failure is taken as real. At 1 min 45 s, zone-a-01 is tainted. The gate for NoExecute taints admits 1 node every 10 s.
-        At 6 min 45 s, web-57d9664db9-nkqc4 is evicted. Its toleration of the NoExecute taint ends. web recovers. Kubernetes waited 5 min before it replaced the Pods."#]].assert_eq(&captions(CLOSED_GATE));
+        At 6 min 45 s, zone-a-04 is Unknown. No heartbeat was seen for 50 s. zone-a speeds up to 1 node every 10 s. The whole zone is down while another is up, so the failure is taken as real. At 6 min 55 s, zone-a-02 is tainted. The gate for NoExecute taints admits 1 node every 10 s.
+        At 11 min 55 s, web-57d9664db9-lh4w9 is evicted. Its toleration of the NoExecute taint ends. web recovers. The wait at the gate took 6 min 25 s."#]].assert_eq(&captions(CLOSED_GATE));
 }
 
 #[test]

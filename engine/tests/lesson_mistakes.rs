@@ -35,8 +35,8 @@ fn the_error_for_a_missing_event_names_its_possible_causes() {
         Vec::from_iter(error.lines().filter(|line| line.starts_with("Possible cause"))).join(" | ")
     });
     expect![[r#"
-        Possible cause: a.yaml:13: actions[0].delete.name: `Job shop/repor` never exists, so the API server refuses this action with 404. Did you mean `Job shop/report`?
-        Possible cause: a.yaml:10: objects[2].metadata.ownerReference: `ownerReference` is not a field of `metadata`, and is ignored. Did you mean `ownerReferences`?
+        Possible cause: a.yaml:12: actions[0].delete.name: `Job shop/repor` never exists, so the API server refuses this action with 404. Did you mean `Job shop/report`?
+        Possible cause: a.yaml:9: objects[2].metadata.ownerReference: `ownerReference` is not a field of `metadata`, and is ignored. Did you mean `ownerReferences`?
         Possible cause: a.yaml:5: finalizers: No object has the finalizer `db.acme.io/bakup`. Did you mean `db.acme.io/backup`?
         Possible cause: a.yaml:1: controllers: StatefulSet prod/orders creates no Pods, because the controller statefulset is switched off. To run it, add it to the setting "controllers".
     "#]].assert_eq(&causes.join("\n"));
@@ -51,10 +51,10 @@ fn errors_for_misspelled_fields_and_unquoted_text_suggest_a_fix() {
         docs_example("$schema").replace("keeps: [Pod shop/report-a]", "keeps: [Pod shop/report]"),
     ];
     expect![[r#"
-        a.yaml:13: lesson.steps[0].then second: Unknown field `then second.`. If it is part of a text that contains a comma, put the text in quotes.
-        a.yaml:13: lesson.steps[0].b: Unknown field `b`. If it is part of a text that contains a comma, put the text in quotes.
-        a.yaml:13: lesson.steps[0].choises: unknown field `choises`, expected one of `heading`, `at`, `nth`, `in`, `say`, `kubectl`, `actions`, `fail`, `recover`, `by`, `create`, `release`, `refused`, `unchanged`, `after`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `reveal`, `focus`, `pin`, `timeline`, `pictureOf`, `options`, `slider`, `race`, `goals`, `assert`. Did you mean `choices`?
-        a.yaml:29: lesson.challenge.goals[1].keeps: `Pod shop/report` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped. Did you mean `Pod shop/report-a`?"#]].assert_eq(&texts.map(|text| read_error(&text)).join("\n"));
+        a.yaml:12: lesson.steps[0].then second: Unknown field `then second.`. If it is part of a text that contains a comma, put the text in quotes.
+        a.yaml:12: lesson.steps[0].b: Unknown field `b`. If it is part of a text that contains a comma, put the text in quotes.
+        a.yaml:12: lesson.steps[0].choises: unknown field `choises`, expected one of `heading`, `at`, `nth`, `in`, `say`, `kubectl`, `actions`, `fail`, `recover`, `by`, `create`, `release`, `refused`, `unchanged`, `after`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `reveal`, `focus`, `pin`, `timeline`, `pictureOf`, `options`, `slider`, `race`, `goals`, `assert`. Did you mean `choices`?
+        a.yaml:28: lesson.challenge.goals[1].keeps: `Pod shop/report` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped. Did you mean `Pod shop/report-a`?"#]].assert_eq(&texts.map(|text| read_error(&text)).join("\n"));
 }
 
 #[test]
@@ -89,9 +89,9 @@ lesson: {{ view: nodes, steps: [{{ say: a }}] }}"
 fn unknown_strings_and_placeholders_get_a_warning() {
     let section = "  strings:\n    nxet: Weiter\n    step: 'Schritt {schritt} von { steps }'\n    back: { de: '{a}', en: Back }";
     expect![[r#"
-        16: lesson.strings.back: This string has no placeholder `a`.
-        14: lesson.strings.nxet: The player has no string `nxet`. Did you mean `next`?
-        15: lesson.strings.step: This string has no placeholder `schritt`. Its placeholders are: step, steps.
+        15: lesson.strings.back: This string has no placeholder `a`.
+        13: lesson.strings.nxet: The player has no string `nxet`. Did you mean `next`?
+        14: lesson.strings.step: This string has no placeholder `schritt`. Its placeholders are: step, steps.
     "#]]
     .assert_eq(&warnings(&job_lesson(section)));
 }

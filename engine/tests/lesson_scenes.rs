@@ -408,18 +408,18 @@ fn invalid_choices_are_reported_with_line_and_field() {
     ];
     let errors = texts.map(|text| Script::read(source(&text), None).err().unwrap().to_string());
     expect![[r#"
-        a.yaml:14: lesson.steps[0].options[1]: This option needs its own `steps`. Only one option of a choice can continue with the next step, and there must be one.
-        a.yaml:14: lesson.steps[0].options[0].kubectl: `kubectl delete job reprot` failed: Error from server (NotFound): jobs.batch "reprot" not found
-        a.yaml:14: lesson.steps[0].options[0].actions[0].delete: unknown kind Jab. Specify its apiVersion, or declare it under `kinds`.
-        a.yaml:14: lesson.steps[0].options[0].name: This field has no meaning here. Remove it.
-        a.yaml:14: lesson.steps[0].options[0].after: Invalid value `soon`. Examples: 1s, 2m.
-        a.yaml:14: lesson.steps[0].options[0].steps[0].options[0].steps[0].options[0].steps[0].options[0]: Choices can be nested 3 deep. Move this one to the main line.
-        a.yaml:15: lesson.steps[1]: A lesson can have 100 steps in all branches together. Split it into several files.
-        a.yaml:13: lesson.steps[1].at: The picture is already at 9s. Use a later time, or move this step up.
-        a.yaml:13: lesson.steps[0].at: unknown event `deleted`, expected `removed` or another that `--events` lists.
-        a.yaml:23: lesson.steps[2].at: The event `removed Pod shop/reprot-a` never happens. Did you mean `removed Pod shop/report-a`?
-        a.yaml:13: lesson.lang: Invalid value `German`. Examples: de, pt-BR.
-        a.yaml:13: lesson: syntax error: a colon is not allowed here. If it is part of a text, put the text in quotes. Otherwise check the indentation.
+        a.yaml:13: lesson.steps[0].options[1]: This option needs its own `steps`. Only one option of a choice can continue with the next step, and there must be one.
+        a.yaml:13: lesson.steps[0].options[0].kubectl: `kubectl delete job reprot` failed: Error from server (NotFound): jobs.batch "reprot" not found
+        a.yaml:13: lesson.steps[0].options[0].actions[0].delete: unknown kind Jab. Specify its apiVersion, or declare it under `kinds`.
+        a.yaml:13: lesson.steps[0].options[0].name: This field has no meaning here. Remove it.
+        a.yaml:13: lesson.steps[0].options[0].after: Invalid value `soon`. Examples: 1s, 2m.
+        a.yaml:13: lesson.steps[0].options[0].steps[0].options[0].steps[0].options[0].steps[0].options[0]: Choices can be nested 3 deep. Move this one to the main line.
+        a.yaml:14: lesson.steps[1]: A lesson can have 100 steps in all branches together. Split it into several files.
+        a.yaml:12: lesson.steps[1].at: The picture is already at 9s. Use a later time, or move this step up.
+        a.yaml:12: lesson.steps[0].at: unknown event `deleted`, expected `removed` or another that `--events` lists.
+        a.yaml:22: lesson.steps[2].at: The event `removed Pod shop/reprot-a` never happens. Did you mean `removed Pod shop/report-a`?
+        a.yaml:12: lesson.lang: Invalid value `German`. Examples: de, pt-BR.
+        a.yaml:12: lesson: syntax error: a colon is not allowed here. If it is part of a text, put the text in quotes. Otherwise check the indentation.
         a.yaml:1: this line has no-break spaces (U+00A0) in place of spaces, as text from a web page or chat can. Replace them with spaces, or save the output of kubectl to a file."#]].assert_eq(
         &errors
             .map(|error| error.lines().next().unwrap().to_owned())

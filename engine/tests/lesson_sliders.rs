@@ -141,16 +141,16 @@ fn mistakes_name_their_field() {
         Err(error) => format!("{error}\n"),
     });
     expect![[r#"
-        a.yaml:13: lesson.steps[0].slider.values: Expected 2 to 12 entries, found 1.
-        a.yaml:13: lesson.steps[0].slider.values: `a` appears twice. Rename or remove one.
-        a.yaml:13: lesson.steps[0].slider.default: Unknown name `c`. Use one of: a, b.
-        a.yaml:13: lesson.steps[0].slider.plot: Set exactly one of: count, time.
-        a.yaml:13: lesson.steps[0].slider.values[1].sya: unknown field `sya`, expected one of `value`, `label`, `say`, `assert`, `set`, `actions`, `kubectl`. Did you mean `say`?
-        a.yaml:13: lesson.steps[0].slider: Set exactly one of: editable, kubectl.
-        a.yaml:13: lesson.steps[0].slider.kubectl: `kubectl delete job missing` failed: Error from server (NotFound): jobs.batch "missing" not found
+        a.yaml:12: lesson.steps[0].slider.values: Expected 2 to 12 entries, found 1.
+        a.yaml:12: lesson.steps[0].slider.values: `a` appears twice. Rename or remove one.
+        a.yaml:12: lesson.steps[0].slider.default: Unknown name `c`. Use one of: a, b.
+        a.yaml:12: lesson.steps[0].slider.plot: Set exactly one of: count, time.
+        a.yaml:12: lesson.steps[0].slider.values[1].sya: unknown field `sya`, expected one of `value`, `label`, `say`, `assert`, `set`, `actions`, `kubectl`. Did you mean `say`?
+        a.yaml:12: lesson.steps[0].slider: Set exactly one of: editable, kubectl.
+        a.yaml:12: lesson.steps[0].slider.kubectl: `kubectl delete job missing` failed: Error from server (NotFound): jobs.batch "missing" not found
         lesson.steps[0].slider.values[1].assert[0]: Up to 0s, the run contradicts this assertion. `removed` never happens. Correct the text and the assertion, or the scenario.
         lesson.steps[0].slider.plot: `Pod shop/reprot-a` matches nothing in any run of this lesson. Did you mean `Pod shop/report-a`?
-        a.yaml:13: lesson.steps[0]: Set exactly one of: at, slider.
+        a.yaml:12: lesson.steps[0]: Set exactly one of: at, slider.
         lesson.steps[0].goals[0]: No value of the slider meets this goal. Add a value that does, or change the goal.
     "#]].assert_eq(&lines.concat());
 }

@@ -190,7 +190,7 @@ fn missing_event_error_lists_the_actual_events() {
     let text = edited_example("at: removed Pod shop/report-a", "at: removed Pod shop/other");
     let error = failure_messages(&text).remove(0);
     assert!(
-        error.starts_with("a.yaml:23: lesson.steps[2].at: The event `removed Pod shop/other` never happens."),
+        error.starts_with("a.yaml:22: lesson.steps[2].at: The event `removed Pod shop/other` never happens."),
         "{error}"
     );
     assert!(error.contains("\n  removed Pod shop/report-a\n"), "{error}");
@@ -270,32 +270,32 @@ fn mistakes_are_reported_with_line_and_field() {
             .to_owned()
     });
     expect![[r#"
-        a.yaml:12: files: A lesson cannot load other files here. Put their content under `objects`, or compile the lesson with `kubeloupe figure`, which loads the files of an applied cluster.
-        a.yaml:31: lesson.challenge.set.files: A lesson cannot load other files here. Put their content under `objects`, or compile the lesson with `kubeloupe figure`, which loads the files of an applied cluster.
-        a.yaml:31: lesson.challenge.set.actions[0].delete: unknown kind Jab. Specify its apiVersion, or declare it under `kinds`.
-        a.yaml:17: lesson.variants[0].set.flags.concurrent-gc-syncs: expected an integer, found a string.
-        a.yaml:17: lesson.variants: `a` appears twice. Rename or remove one.
-        a.yaml:17: lesson.view: unknown variant `zones`, expected one of `deletion`, `nodes`, `expectations`, `hash`.
-        a.yaml:15: lesson.title: `french` is not a language tag such as `de`. If it is part of the text, put the text in quotes.
-        a.yaml:16: lesson.question: invalid type: integer `12`, expected a string. Put the value in quotes.
-        a.yaml:16: lesson.question: invalid length 1001, expected 1 to 1000 characters.
+        a.yaml:11: files: A lesson cannot load other files here. Put their content under `objects`, or compile the lesson with `kubeloupe figure`, which loads the files of an applied cluster.
+        a.yaml:30: lesson.challenge.set.files: A lesson cannot load other files here. Put their content under `objects`, or compile the lesson with `kubeloupe figure`, which loads the files of an applied cluster.
+        a.yaml:30: lesson.challenge.set.actions[0].delete: unknown kind Jab. Specify its apiVersion, or declare it under `kinds`.
+        a.yaml:16: lesson.variants[0].set.flags.concurrent-gc-syncs: expected an integer, found a string.
+        a.yaml:16: lesson.variants: `a` appears twice. Rename or remove one.
+        a.yaml:16: lesson.view: unknown variant `zones`, expected one of `deletion`, `nodes`, `expectations`, `hash`.
+        a.yaml:14: lesson.title: `french` is not a language tag such as `de`. If it is part of the text, put the text in quotes.
+        a.yaml:15: lesson.question: invalid type: integer `12`, expected a string. Put the value in quotes.
+        a.yaml:15: lesson.question: invalid length 1001, expected 1 to 1000 characters.
         a.yaml: The file is larger than 256 KiB. Use fewer objects, or `generate`.
-        a.yaml:22: lesson.steps[1].answer: unknown field `answer`, expected one of `heading`, `at`, `nth`, `in`, `say`, `kubectl`, `actions`, `fail`, `recover`, `by`, `create`, `release`, `refused`, `unchanged`, `after`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `reveal`, `focus`, `pin`, `timeline`, `pictureOf`, `options`, `slider`, `race`, `goals`, `assert`.
-        a.yaml:20: lesson.steps[1].ask: This field requires `why`.
-        a.yaml:21: lesson.steps[1].all: This field requires `ask`.
-        a.yaml:19: lesson.steps[1].at: The event `removed Job shop/report` does not happen that often. Set `nth` to at most 1.
-        a.yaml:20: lesson.steps[1].in: This field requires `variants`.
-        a.yaml:21: lesson.steps[1].time: This field requires `choices`.
-        a.yaml:21: lesson.steps[1].all: Unknown name `Pod report-a`. Use one of: Job shop/report, Pod shop/report-a, Secret shop/token.
-        a.yaml:22: lesson.steps[1].choices: Unknown name `Pod a`. Use one of: Job shop/report, Pod shop/report-a, Secret shop/token.
-        a.yaml:22: lesson.steps[1].choices: The simulation's answer is `1`. Add it to the choices.
-        a.yaml:23: lesson.steps[2].at: The event `request` has already happened. Move this step up, or omit `at` to keep the picture.
-        a.yaml:28: lesson.challenge.goals[0].expect[0].fate: unknown fate `delted`. Did you mean `deleted`?
-        a.yaml:29: lesson.challenge.goals[1].keeps: `Pod report-a` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped. Did you mean `Pod shop/report-a`?
-        a.yaml:29: lesson.challenge.goals[1].times: Invalid value `often`. Examples: 3, "<= 3", ">= 3".
-        32: lesson.challenge.right[0]: Does not meet: The Pod still exists
-        28: lesson.challenge.goals: Every goal is met before the reader does anything. Add a goal that requires a change.
-        a.yaml:33: lesson.challenge.wrong[0]: invalid type: string "kubectl delete job report", expected a list.
-        33: lesson.challenge.wrong[0]: `kubectl delete job typo` failed: Error from server (NotFound): jobs.batch "typo" not found
-        32: lesson.challenge.right[0]: Does not meet: The Pod still exists; Pod shop/report-a is not deleted. A controller has deleted Pod shop/report-a, which is still needed."#]].assert_eq(&first_lines.join("\n"));
+        a.yaml:21: lesson.steps[1].answer: unknown field `answer`, expected one of `heading`, `at`, `nth`, `in`, `say`, `kubectl`, `actions`, `fail`, `recover`, `by`, `create`, `release`, `refused`, `unchanged`, `after`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `reveal`, `focus`, `pin`, `timeline`, `pictureOf`, `options`, `slider`, `race`, `goals`, `assert`.
+        a.yaml:19: lesson.steps[1].ask: This field requires `why`.
+        a.yaml:20: lesson.steps[1].all: This field requires `ask`.
+        a.yaml:18: lesson.steps[1].at: The event `removed Job shop/report` does not happen that often. Set `nth` to at most 1.
+        a.yaml:19: lesson.steps[1].in: This field requires `variants`.
+        a.yaml:20: lesson.steps[1].time: This field requires `choices`.
+        a.yaml:20: lesson.steps[1].all: Unknown name `Pod report-a`. Use one of: Job shop/report, Pod shop/report-a, Secret shop/token.
+        a.yaml:21: lesson.steps[1].choices: Unknown name `Pod a`. Use one of: Job shop/report, Pod shop/report-a, Secret shop/token.
+        a.yaml:21: lesson.steps[1].choices: The simulation's answer is `1`. Add it to the choices.
+        a.yaml:22: lesson.steps[2].at: The event `request` has already happened. Move this step up, or omit `at` to keep the picture.
+        a.yaml:27: lesson.challenge.goals[0].expect[0].fate: unknown fate `delted`. Did you mean `deleted`?
+        a.yaml:28: lesson.challenge.goals[1].keeps: `Pod report-a` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped. Did you mean `Pod shop/report-a`?
+        a.yaml:28: lesson.challenge.goals[1].times: Invalid value `often`. Examples: 3, "<= 3", ">= 3".
+        31: lesson.challenge.right[0]: Does not meet: The Pod still exists
+        27: lesson.challenge.goals: Every goal is met before the reader does anything. Add a goal that requires a change.
+        a.yaml:32: lesson.challenge.wrong[0]: invalid type: string "kubectl delete job report", expected a list.
+        32: lesson.challenge.wrong[0]: `kubectl delete job typo` failed: Error from server (NotFound): jobs.batch "typo" not found
+        31: lesson.challenge.right[0]: Does not meet: The Pod still exists; Pod shop/report-a is not deleted. A controller has deleted Pod shop/report-a, which is still needed."#]].assert_eq(&first_lines.join("\n"));
 }

@@ -69,7 +69,7 @@ for (const [name, generator] of Object.entries(GENERATORS)) {
         await eventuallyEqual(() => still.evaluate((image) => image.naturalWidth > 0), true);
         assert.match(
           await plain.locator("kube-loupe > ol").last().innerText(),
-          // The examples with a plugin have a long-form scenario, whose captions follow the garbage collector's workers.
+          // The examples with a plugin have a scenario whose captions follow the garbage collector's workers.
           native ? /before anything.*deletes Secret dependent/s : /before anything.*A worker deletes the Secret/s,
         );
       });

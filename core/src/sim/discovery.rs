@@ -247,6 +247,7 @@ mod tests {
         cluster.kinds = Arc::new(builtin_kinds(Arc::make_mut(&mut cluster.names), minor));
         let config = Config {
             minor,
+            controllers: crate::model::ControllerSet::BASIC,
             ..Config::default()
         };
         World::new(config, cluster, 1)

@@ -8,13 +8,13 @@ use crate::apiserver::tolerations::add_default_tolerations;
 use crate::controllers::ReconcileContext;
 use crate::controllers::kinds::{CLAIM, DAEMON_SET, NODE, POD};
 use crate::controllers::node_lifecycle::Nodes;
-use crate::controllers::reconcile::pods;
+use crate::controllers::reconcile::{placement, pods};
 use crate::controllers::storage::volume_matching;
 use crate::model::{Agent, Change, Knowledge, Request, Verb, WatchEvent};
-use crate::object::{Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time};
-use crate::scheduler;
+use crate::object::{ConditionStatus, Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time};
 use crate::scheduler::Cycle;
 use crate::sim::agents::Awaited;
+use crate::{Set, scheduler};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -27,6 +27,27 @@ impl World {
     /// Lets the node controllers of a dump start. The readers are not in this crate, so the caller provides one.
     pub fn set_node_reader(&mut self, read_nodes: Option<NodeReader>) {
         self.node_reader = read_nodes;
+    }
+
+    /// Starts the node controllers if the dump has an outage whose evictions are still to come. A run calls this once it
+    /// has loaded its objects. A forecast does not, because it assumes that the nodes' conditions do not change.
+    pub fn continue_outage(&mut self) {
+        if !self.config.is_snapshot() || self.config.silent_nodes.is_empty() {
+            return;
+        }
+        let has_work = self.with_reconcile_context(|cx| {
+            let mut nodes = Vec::from_iter(cx.list(NODE, None));
+            nodes.retain(|node| placement::ready_status(cx, node) == Some(ConditionStatus::Unknown));
+            let down = Set::from_iter(nodes.iter().map(|node| node.meta.name));
+            cx.list(POD, None).any(|pod| {
+                down.contains(&pods::node_name(pod))
+                    && !pod.meta.is_deleting()
+                    && cx.own_or_controller_key(pod, DAEMON_SET).is_none()
+            })
+        });
+        if has_work {
+            self.start_node_controllers();
+        }
     }
 
     /// Starts what a client's request needs. Only a patch of more than metadata has a body.

@@ -109,6 +109,7 @@ impl Scenario {
     pub fn world(&self, seed: u64) -> World {
         let (mut world, objects) = self.unloaded_world(self.config.clone(), seed, self.objects.clone());
         world.load(objects);
+        world.continue_outage();
         world
     }
 }

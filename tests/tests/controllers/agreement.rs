@@ -94,3 +94,36 @@ fn a_run_has_the_outcome_of_its_forecast_whenever_the_controllers_start() {
         }
     }
 }
+
+#[test]
+fn an_outage_in_a_dump_continues_whenever_the_controllers_start() {
+    let node = |name, status, taints| {
+        json!({
+            "apiVersion": "v1", "kind": "Node", "metadata": { "name": name, "uid": name }, "spec": { "taints": taints },
+            "status": { "conditions": [{ "type": "Ready", "status": status, "lastHeartbeatTime": "2026-03-09T14:00:00Z" }] },
+        })
+    };
+    let taint = json!({ "key": "node.kubernetes.io/unreachable", "effect": "NoExecute", "timeAdded": "2026-03-09T14:00:00Z" });
+    let pod = json!({
+        "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "a", "namespace": "shop", "uid": "a" },
+        "spec": { "nodeName": "down" }, "status": { "phase": "Running" },
+    });
+    let dump = json!({ "kind": "List", "items": [node("up", "True", json!([])), node("down", "Unknown", json!([taint])), pod] });
+    let mut scenario = scenario_of(
+        dump.to_string().as_bytes(),
+        json!({ "kind": "Node", "name": "absent" }),
+    );
+    scenario.until = kubeloupe_formats::scenario::Until::Time(kubeloupe_core::object::Time::from_secs(600));
+    for starts_at_once in [false, true] {
+        scenario.config.nodes.found_running = starts_at_once;
+        let result = result_of(&scenario);
+        let pod = json_list(&result["objects"])
+            .iter()
+            .find(|object| object["ref"] == "Pod shop/a");
+        assert_eq!(
+            pod.map(|pod| text(&pod["fate"])),
+            Some("stuck"),
+            "{starts_at_once}: {result}"
+        );
+    }
+}

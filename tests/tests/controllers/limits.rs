@@ -219,7 +219,7 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
             no_objects(),
             "runtimeClassName: gvisor",
             "node/w2",
-            "pod-placement",
+            "pod-placement unready-replacement",
         ),
         (
             no_objects(),

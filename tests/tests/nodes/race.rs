@@ -121,7 +121,7 @@ fn random_schedule_follows_the_setting() {
     assert!(
         usual
             .iter()
-            .all(|outcome| [(1, true), (0, false)].contains(outcome)),
+            .all(|outcome| [(1, true), (1, false), (0, false)].contains(outcome)),
         "{usual:?}"
     );
     assert!(

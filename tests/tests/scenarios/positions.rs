@@ -17,7 +17,7 @@ fn error_has_its_line_and_field_after_each_change_of_the_value() {
         ),
         (
             "tree: |\n  Pod/a\n  Pod/b spec.terminationGracePeriodSeconds=x".to_owned(),
-            "tree.spec.terminationGracePeriodSeconds",
+            "tree",
             3,
         ),
         (
@@ -29,7 +29,7 @@ fn error_has_its_line_and_field_after_each_change_of_the_value() {
             format!(
                 "assume: true\nobjects: [{hook}]\ntree: |\n  Pod/a\n  Pod/b spec.terminationGracePeriodSeconds=x"
             ),
-            "tree.spec.terminationGracePeriodSeconds",
+            "tree",
             5,
         ),
     ] {

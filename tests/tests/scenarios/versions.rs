@@ -188,10 +188,16 @@ fn old_generated_name_stands_for_the_pod_of_its_write() {
             let (text, name) = old_name_scenario(header, version, pod.resource_version);
             let result = run(&text);
             assert_eq!(result.refused, [], "{header} {version}");
-            let fate = fates(&result, &format!("Pod shop/{name}"))
-                .pop()
-                .map(|(fate, _)| fate);
-            assert_eq!(fate, Some("deleted"), "{text}\n{:?}", result.objects);
+            let stored = Vec::from_iter(result.stored.iter().map(|object| &object["metadata"]["name"]));
+            assert!(!stored.contains(&&name.into()), "{text}");
+            let is_replacement = |at: &Option<String>| at.as_deref() == Some("40.02s");
+            assert!(
+                result
+                    .objects
+                    .iter()
+                    .any(|object| object.fate == "created" && is_replacement(&object.at)),
+                "{text}"
+            );
             let other = pods
                 .iter()
                 .find(|other| other.name != pod.name)

@@ -36,6 +36,8 @@ pub struct Migration {
     pub lens: Option<(Lens, LensState)>,
     /// Whether the Pods of an applied cluster already had today's names.
     pub has_stable_names: bool,
+    /// Whether it is the first sample, from a release in which that had no Nodes.
+    pub lacked_zones: bool,
     /// Whether a lens may have simulated only a part of a dump.
     pub ran_part_of_dump: bool,
 }
@@ -112,6 +114,7 @@ fn upgrade(content: &mut Value) -> Option<Migration> {
         place,
         lens,
         has_stable_names: is_stable,
+        lacked_zones: content["sample"].is_string() && content["zones"].is_null(),
         ran_part_of_dump,
     })
 }

@@ -10,6 +10,9 @@ use kubeloupe_engine::document::{Document, Editor, Operation, RunMoment};
 use serde::Deserialize;
 use serde_json::Value;
 
+/// A chosen step that is not possible at its place is moved by at most this many steps.
+const MAX_SHIFT: usize = 200;
+
 /// A step of a run, and how it was reached.
 #[derive(Clone, Debug, Deserialize)]
 pub struct Place {
@@ -66,23 +69,38 @@ impl Place {
         }
 
         let mut dropped = 0;
-        for (step, action) in &self.chosen {
-            let moment = reach_step(workspace, &document, *step)?;
+        // The actions keep their order, so none moves before this step.
+        let mut first_free = 0;
+        for &(mut step, ref action) in &self.chosen {
+            let mut moment = reach_step(workspace, &document, step)?;
             let operation = match action.as_u64().and_then(|index| usize::try_from(index).ok()) {
                 // The pending deletion was then the only choice besides the fixes.
-                Some(index) if replaced_step == Some(*step) => index
+                Some(index) if replaced_step == Some(step) => index
                     .checked_sub(1)
                     .and_then(|index| fix_request(workspace, &fixes, index)),
                 Some(index) => {
-                    let choices = choices(workspace);
+                    let mut choices = choices(workspace);
+                    // The links with indexes are older than the controllers that sync in one step.
+                    choices
+                        .retain(|choice| !matches!(choice, Operation::Choice(id) if id.starts_with("sync ")));
                     let fix = || fix_request(workspace, &fixes, index - choices.len());
                     choices.get(index).cloned().or_else(fix)
                 }
-                None => Some(Operation::from(action.clone()))
-                    .filter(|operation| is_possible(workspace, operation)),
+                None => {
+                    let operation = Operation::from(action.clone());
+                    let first = step.max(first_free);
+                    let later = first..=first.saturating_add(MAX_SHIFT);
+                    let earlier = step.saturating_sub(MAX_SHIFT).max(first_free)..step;
+                    let found = find_step(workspace, &document, later.chain(earlier.rev()), &operation)?;
+                    (step, moment) = found.unwrap_or((step, moment));
+                    found.map(|_| operation)
+                }
             };
             match operation {
-                Some(operation) => _ = document.act(moment, operation),
+                Some(operation) => {
+                    document.act(moment, operation);
+                    first_free = step.saturating_add(1);
+                }
                 None => dropped += 1,
             }
         }
@@ -137,6 +155,22 @@ fn reach_step(
         Ok(run.moment())
     });
     moment.ok_or(HistoryError::NoSuchStep)?
+}
+
+/// The first of these steps at which an operation is possible, and its moment.
+fn find_step(
+    workspace: &mut Workspace,
+    document: &ClusterDocument,
+    steps: impl Iterator<Item = usize>,
+    operation: &Operation,
+) -> Result<Option<(usize, RunMoment)>, HistoryError> {
+    for step in steps {
+        let moment = reach_step(workspace, document, step)?;
+        if is_possible(workspace, operation) {
+            return Ok(Some((step, moment)));
+        }
+    }
+    Ok(None)
 }
 
 /// The steps that the user can choose at the shown one.

@@ -102,7 +102,7 @@ impl Migration {
                 Vec::from_iter((dropped > 0).then(|| tr!(lang, share_dropped_steps, count = dropped)));
 
             let previewed = &shared.scenario["actions"];
-            let names = (!has_final_names).then(|| pod_names::bind(editor.document(), previewed, lang));
+            let names = (!has_final_names).then(|| pod_names::bind(self, editor.document(), previewed, lang));
             let Some((names, note)) = names.flatten() else {
                 return Ok((editor, notes));
             };

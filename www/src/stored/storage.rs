@@ -104,7 +104,11 @@ pub fn migrate_record(record: &mut Value, shown: Lens, lang: Lang) -> Option<&'s
         record["drawing"] = drawing.is_some().into();
         set_open_drawing(drawing);
     }
-    // A whole cluster was left out if it had private values.
+    take_private_omission(record, lang)
+}
+
+/// Removes the mark of a cluster that was left out whole because it had private values, and returns its notice.
+pub(super) fn take_private_omission(record: &mut Value, lang: Lang) -> Option<&'static str> {
     let omitted = record.get_mut("omitted")?.as_array_mut()?;
     omitted.remove(omitted.iter().position(|omission| omission == "Private")?);
     Some(tr!(lang, reload_private))

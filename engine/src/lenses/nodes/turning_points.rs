@@ -29,7 +29,7 @@ pub(super) enum Kind {
     Unknown,
     NotReady,
     Ready,
-    /// A node takes a token in the health check that stops its zone.
+    /// A node takes a token just before its zone's evictions stop.
     TaintedBeforeStop,
     Rate,
     Tainted,
@@ -169,6 +169,18 @@ impl NodeHistory {
         states.all(|state| state == ZoneState::FullDisruption)
     }
 
+    /// Whether a zone's gate is closed, or closes as soon as the controller has noticed all the nodes that are down now.
+    /// Their last heartbeats can be a renewal apart, so that can take several health checks.
+    fn is_closing(&self, zone: usize, position: usize) -> bool {
+        let deadline = self.time_at(position) + self.renew_interval + self.controller_flags.monitor_period;
+        let is_closed = |sample: &ZoneSample| rate_of(sample).is_some_and(|rate| rate <= 0.0);
+        let later = self.zones[zone]
+            .iter()
+            .skip_while(|(later, _)| *later <= position);
+        let mut soon = later.take_while(|(later, _)| self.time_at(*later) <= deadline);
+        self.zones[zone].at(position).is_none_or(is_closed) || soon.any(|(_, sample)| is_closed(sample))
+    }
+
     fn add_node_points<'a>(&'a self, node: usize, points: &mut Vec<TurningPoint<'a>>) {
         let name = &self.roster.nodes[node].name;
         for (position, &old, &new) in self.nodes[node].changes() {
@@ -219,7 +231,7 @@ impl NodeHistory {
             }
             match change(NodeStateFlags::TAINTED) {
                 Some(true) if new.is_ready() => add(Kind::Tainted, "tainted", "manual"),
-                Some(true) if rate > 0.0 => add(Kind::Tainted, "tainted", "token"),
+                Some(true) if !self.is_closing(zone, position) => add(Kind::Tainted, "tainted", "token"),
                 Some(true) => add(Kind::TaintedBeforeStop, "tainted", "last-token"),
                 Some(false) if new.is_ready() => add(Kind::Untainted, "untainted", "recovered"),
                 Some(false) if self.is_every_zone_down(position) => {

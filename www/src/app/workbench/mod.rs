@@ -27,9 +27,16 @@ pub struct Workbench {
 /// Creates the stores. The root component calls it, and provides the result as a context.
 #[hook]
 pub fn use_new_workbench(host: &Host) -> Workbench {
-    let workbench = use_memo((), |()| Workbench {
-        deletion: DeletionStores::new(Stores::new(host)),
-        reload: Rc::default(),
+    let workbench = use_memo((), |()| {
+        if host.is_page() {
+            crate::stored::migrate_drawings();
+        }
+        Workbench {
+            deletion: DeletionStores::new(Stores::new(host), |text| {
+                Some(crate::stored::read_drawing(text)?.0)
+            }),
+            reload: Rc::default(),
+        }
     });
     use_reload(&workbench);
     Workbench::clone(&workbench)

@@ -10,7 +10,7 @@ use crate::state::{
     ScenarioSource, Setup, Start, is_scenario,
 };
 use crate::store::{Origin, ShellState};
-use crate::stored::StoredState;
+use crate::stored::{StoredState, read_drawing};
 use crate::ui::{Job, PanelState, PanelTab};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_engine::document::{Document, Editor};
@@ -145,9 +145,15 @@ impl Workbench {
         let adopt: OnOpen = Box::new(move |stores| stores.drawing.adopt(drawing));
         match content {
             DrawingContent::Kept(editor) => self.open_editor(*editor, adopt),
-            DrawingContent::Stored(stored) => {
+            DrawingContent::Stored(text, moment) => {
+                let Some((_, mut stored)) = read_drawing(&text) else {
+                    return false;
+                };
+                if let Some((cluster, moment)) = stored.saved.cluster.as_mut().zip(moment) {
+                    cluster.run.moment = moment;
+                }
                 self.report_omitted_fields(&stored.saved);
-                self.restore(*stored, adopt);
+                self.restore(stored, adopt);
             }
         }
         true

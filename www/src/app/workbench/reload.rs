@@ -279,7 +279,7 @@ fn take(key: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stored::tests::recorded_cases;
+    use crate::stored::tests::{of_record, recorded_cases};
 
     /// The page would silently ignore a record that it cannot parse.
     #[test]
@@ -292,7 +292,8 @@ mod tests {
         );
         assert!(!records.is_empty());
         for (name, text) in records {
-            let record: Record = serde_json::from_str(text).unwrap_or_else(|error| panic!("{name}: {error}"));
+            let record: Record =
+                serde_json::from_value(of_record(text)).unwrap_or_else(|error| panic!("{name}: {error}"));
             assert_ne!(record.address, 0, "{name}");
         }
     }

@@ -105,7 +105,15 @@ fn assert_released_actions_find_their_pods(recordings: &str) {
             let file = ScenarioSource::new("export.json", case["scenario"].as_str().unwrap());
             let mut run = ScenarioRun::owned(file.read(Lang::En).unwrap(), RunOptions::default());
             run.advance(u64::MAX);
-            assert_eq!(pods(run.world()), remaining, "export");
+            let (mut exported, mut remaining) = (pods(run.world()), remaining.clone());
+            // If the file names no generated Pod, the last replacement has today's name.
+            if run.world().api().generated_names().replacements.is_empty()
+                && let Some(replacement) = created(run.world()).pop()
+            {
+                let recorded_name = recorded().next_back().unwrap().0;
+                assert_eq!(exported.remove(&replacement), remaining.remove(&recorded_name));
+            }
+            assert_eq!(exported, remaining, "export");
         }
     }
 }

@@ -29,6 +29,13 @@ pub fn of_key(key: &str, text: &Value) -> Option<StoredState> {
     Some(read_drawing(&text).unwrap().1)
 }
 
+/// What a release stored before a reload, without the changes that need a browser.
+pub fn of_record(text: &str) -> Value {
+    let mut record = text.parse().unwrap();
+    storage::take_private_omission(&mut record, Lang::En);
+    record
+}
+
 /// The document, and the notes for the user.
 pub fn try_restore(stored: &StoredState) -> Result<(Editor<Setup>, Vec<String>), String> {
     let start = start_of(stored.saved.cluster.as_ref().unwrap());

@@ -13,8 +13,8 @@ mod reading;
 mod workspace;
 
 pub use drawing::{
-    DrawingContent, DrawingState, DrawingStorage, MAX_TITLE_CHARS, OpenDrawing, SavedDrawing, open_drawing,
-    set_open_drawing,
+    DrawingContent, DrawingReader, DrawingState, DrawingStorage, MAX_TITLE_CHARS, OpenDrawing, SavedDrawing,
+    open_drawing, set_open_drawing,
 };
 pub use forecast::{ForecastState, PolicyForecasts};
 pub use hooks::{
@@ -47,12 +47,12 @@ pub struct DeletionStores {
 }
 
 impl DeletionStores {
-    pub fn new(shared: Stores) -> Self {
+    pub fn new(shared: Stores, read_drawing: DrawingReader) -> Self {
         let (shell, workspace) = (&shared.shell, Rc::new(WorkspaceStore::new(&shared.cluster)));
         let forecast = Rc::new(ForecastStore::new(shell, &workspace));
         let playback = Rc::new(PlaybackStore::new(&shared, &workspace, &forecast));
         let loader = Rc::new(Loader::new(&shared, &workspace, &forecast, &playback));
-        let drawing = Rc::new(DrawingStore::new(&loader));
+        let drawing = Rc::new(DrawingStore::new(&loader, read_drawing));
         let weak = Rc::downgrade(&drawing);
         *shared.document.on_change.borrow_mut() = Box::new(move || {
             weak.upgrade().inspect(|drawing| drawing.follow_document());

@@ -129,10 +129,10 @@ fn drawings_and_challenges_give_the_same_results() {
 }
 
 #[test]
-fn the_long_form_notes_what_it_leaves_out() {
+fn a_listed_cluster_runs_under_the_same_rules() {
     let namespace = "{ apiVersion: v1, kind: Namespace, metadata: { name: default } }";
-    let scenario = with_objects(json!({ "kubeloupe": "v1", "controllers": ["*"] }), namespace);
-    check("long-form", &results(&Shell::start(&scenario)));
+    let scenario = with_objects(json!({ "kubeloupe": "v2", "start": "listed" }), namespace);
+    check("listed", &results(&Shell::start(&scenario)));
 }
 
 #[test]

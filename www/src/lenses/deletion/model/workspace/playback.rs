@@ -78,6 +78,7 @@ impl Workspace {
             return DeletionSession::new(world, &self.source, scenario, start);
         }
         let mut world = self.initial_world().clone();
+        world.continue_outage();
         if start == RunStart::Deletion && self.deletion_time() > world.now() {
             // Sleeping is never rejected.
             let _ = world.apply_silently(&Action::Fault(Fault::Sleep(self.deletion_time())));

@@ -1,10 +1,9 @@
 //! One drawing with its edit history, and its copy in the browser's storage.
 
-use super::SavedDrawing;
 use super::storage::DrawingStorage;
+use super::{DrawingReader, SavedDrawing};
 use crate::lenses::deletion::model::StoredDrawing;
 use crate::state::{Lens, Setup, checksum};
-use crate::stored::read_drawing;
 use kubeloupe_engine::document::Editor;
 
 pub(super) struct Drawing {
@@ -63,9 +62,9 @@ impl Drawing {
         }
     }
 
-    pub(super) fn from_storage(storage: DrawingStorage, id: u64) -> Option<Self> {
+    pub(super) fn from_storage(storage: DrawingStorage, id: u64, read: DrawingReader) -> Option<Self> {
         let text = storage.read(id)?;
-        let (stored, _) = read_drawing(&text)?;
+        let stored = read(&text)?;
         Some(Drawing {
             objects: stored.object_count,
             actions: stored.action_count(),

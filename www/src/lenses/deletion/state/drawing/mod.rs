@@ -8,12 +8,11 @@ pub use storage::{DrawingStorage, OpenDrawing, open_drawing, set_open_drawing};
 
 use super::loader::Loader;
 use crate::browser::download;
-use crate::lenses::deletion::model::manifest;
+use crate::lenses::deletion::model::{StoredDrawing, manifest};
 use crate::state::{Lens, Setup, Start, checksum, is_private};
 use crate::store::Observable;
-use crate::stored::{StoredState, migrate_drawings, read_drawing};
 use entry::{DeletedDrawing, Drawing};
-use kubeloupe_engine::document::{Editor, UserAction};
+use kubeloupe_engine::document::{Editor, RunMoment, UserAction};
 use kubeloupe_formats::privacy::with_warning;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -55,22 +54,28 @@ pub struct SavedDrawing {
 pub enum DrawingContent {
     /// It has been open in this tab.
     Kept(Box<Editor<Setup>>),
-    Stored(Box<StoredState>),
+    /// Its text in the browser's storage, and the moment that was shown last.
+    Stored(String, Option<RunMoment>),
 }
+
+/// Parses the stored text of a drawing, whichever release wrote it.
+pub type DrawingReader = fn(&str) -> Option<StoredDrawing>;
 
 pub struct DrawingStore {
     pub state: Observable<DrawingState>,
     loader: Rc<Loader>,
+    read: DrawingReader,
     drawings: RefCell<Vec<Drawing>>,
     deleted: RefCell<Vec<DeletedDrawing>>,
     current: Cell<Option<u64>>,
 }
 
 impl DrawingStore {
-    pub(super) fn new(loader: &Rc<Loader>) -> Self {
+    pub(super) fn new(loader: &Rc<Loader>, read: DrawingReader) -> Self {
         let store = DrawingStore {
             state: Observable::default(),
             loader: loader.clone(),
+            read,
             drawings: RefCell::default(),
             deleted: RefCell::default(),
             current: Cell::new(None),
@@ -105,19 +110,9 @@ impl DrawingStore {
                 ));
             }
             let text = drawing.storage.read(id)?;
-            let (listed, mut stored) = read_drawing(&text)?;
-            if let Some(cluster) = &mut stored.saved.cluster
-                && let Some(moment) = drawing.storage.read_moment(id, listed.updated)
-            {
-                cluster.run.moment = moment;
-            }
-            Some((
-                DrawingContent::Stored(stored.into()),
-                OpenDrawing {
-                    id,
-                    checksum: Some(checksum(&text)),
-                },
-            ))
+            let moment = drawing.storage.read_moment(id, (self.read)(&text)?.updated);
+            let checksum = Some(checksum(&text));
+            Some((DrawingContent::Stored(text, moment), OpenDrawing { id, checksum }))
         })?
     }
 
@@ -316,7 +311,6 @@ impl DrawingStore {
         if !self.is_page() {
             return;
         }
-        migrate_drawings();
         // A drawing is in both places if `localStorage` was full at its last edit.
         for storage in [DrawingStorage::Tab, DrawingStorage::Browser] {
             for id in storage.ids() {
@@ -326,7 +320,7 @@ impl DrawingStore {
                         && drawing.checksum != storage.read(id).as_deref().map(checksum)
                 };
                 if self.with(id, is_stale) != Some(false)
-                    && let Some(stored) = Drawing::from_storage(storage, id)
+                    && let Some(stored) = Drawing::from_storage(storage, id, self.read)
                 {
                     let mut drawings = self.drawings.borrow_mut();
                     drawings.retain(|drawing| drawing.id != id);

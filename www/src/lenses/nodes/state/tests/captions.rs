@@ -94,12 +94,12 @@ fn a_run_lasts_until_the_slowed_zone_has_lost_its_pods() {
             state.inject(FaultKind::Down, FaultTarget::First { zone, count });
         }
     });
-    let caption = state.shown().caption(state.key_times()[1], Lang::En);
+    let caption = state.shown().caption(state.key_times()[2], Lang::En);
     assert!(
         caption.contains("zone-a slows to 1 node every 100 s") && caption.contains("zone-b stops"),
         "{caption}"
     );
-    assert_eq!((state.totals(), state.until()), ([44, 40, 80], at(72 * 60)));
+    assert_eq!((state.totals(), state.until()), ([44, 41, 82], at(72 * 60)));
     let fate = |name| {
         state
             .shown()
@@ -110,7 +110,7 @@ fn a_run_lasts_until_the_slowed_zone_has_lost_its_pods() {
             .fate
     };
     assert!(fate("default/zone-a-01-pod-1").starts_with("It is evicted at 5 min 50"));
-    assert!(fate("default/zone-b-01-pod-1").starts_with("It is not evicted"));
+    assert!(fate("default/zone-b-02-pod-1").starts_with("It is not evicted"));
     // Going there needs no new run, and an action there keeps its time.
     let late = state.after(|state| state.jump_to(at(3_000)));
     assert!(late.is_complete(0));

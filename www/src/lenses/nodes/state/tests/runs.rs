@@ -90,7 +90,7 @@ fn presets_match_the_command_line_and_show_their_subject() {
         "half-zone [12, 1, 0] Outcome: up to 12 nodes not ready, no Pods evicted",
         "half-large-zone [36, 7, 20] Outcome: 20 Pods evicted from zone-b",
         "one-zone [20, 20, 200] Outcome: 200 Pods evicted from zone-b",
-        "all-zones [60, 41, 0] Outcome: up to 60 nodes not ready, no Pods evicted",
+        "all-zones [60, 43, 0] Outcome: up to 60 nodes not ready, no Pods evicted",
         "stale-breaker [0, 0, 0] Outcome: all nodes stay ready",
         "stale-no-breaker [44, 14, 0] Outcome: up to 44 nodes not ready, no Pods evicted",
         "drain [0, 0, 0] The drain of node-1 has ended.",

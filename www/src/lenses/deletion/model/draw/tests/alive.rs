@@ -100,7 +100,7 @@ fn object_that_a_controller_created_cannot_be_edited() {
     let template = json!({ "metadata": { "labels": { "a": "b" } }, "spec": { "containers": [{ "name": "a", "image": "a" }] } });
     let set = json!({ "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": { "name": "db", "namespace": "default" }, "spec": { "selector": { "matchLabels": { "a": "b" } }, "template": template } });
     let opened = Opened::new(Start::of_authored_file(
-        json!({ "kubeloupe": "v1", "authored": true, "objects": [set] }),
+        json!({ "kubeloupe": "v2", "objects": [set] }),
     ));
     let rename = |kind, name| {
         let key = MenuAction::key(opened.source(), find(&opened, kind, name)).unwrap();
