@@ -38,7 +38,7 @@ pub(super) fn apply(world: &World, object: &Object, manifest: &mut Value) {
             );
             pod
         }
-        // In the long form, the Pods of a Job lack the labels that its selector would need.
+        // In a dump, the Pods of a Job lack the labels that its selector would need.
         "Job" if !world.is_whole(object) => return,
         // A drawn object can lack a spec.
         kind if manifest["spec"].is_object() => {

@@ -30,7 +30,7 @@ pub fn ActionNotes(Props { problem, skipped }: &Props) -> Html {
         let is_written = cluster
             .setup
             .as_ref()
-            .is_some_and(|setup| matches!(*setup.start, Start::Authored(..)));
+            .is_some_and(|setup| matches!(*setup.start, Start::Applied(..)));
         let scenario = cluster.scenario.as_ref().filter(|_| is_written);
         scenario
             .map(|scenario| describe_unstarted(&scenario.world(scenario.seed), lang))

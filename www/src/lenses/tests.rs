@@ -274,7 +274,7 @@ fn each_script_ends_with_the_same_objects_everywhere() {
             continue;
         }
 
-        let start = cluster().document().scenario.authored_file().unwrap();
+        let start = cluster().document().scenario.applied_file().unwrap();
         let steps = Value::from_iter(changes.iter().map(|command| json!({ "kubectl": command })));
         let figure = json!({ "objects": start["objects"], "steps": steps }).to_string();
         let source = Source {

@@ -59,7 +59,7 @@ impl DocumentState {
 
 impl Default for DocumentStore {
     fn default() -> Self {
-        let editor = Editor::new(Document::new(Setup::new(Start::Authored(
+        let editor = Editor::new(Document::new(Setup::new(Start::Applied(
             Default::default(),
             Vec::new(),
         ))));

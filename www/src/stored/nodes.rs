@@ -177,7 +177,7 @@ impl Options {
         file["title"] = preset.title(lang).into();
         file["nodes"]["taintDuringPass"] = false.into();
         file["expect"].take();
-        Some(Start::of_authored_file(file))
+        Some(Start::of_applied_file(file))
     }
 }
 

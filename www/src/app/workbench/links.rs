@@ -27,7 +27,7 @@ impl Workbench {
             let mut state = self.lenses.hash_state().ok_or(LinkError::Loading)?;
             let is_of_cluster = state.source == LensSource::Cluster
                 || state.options["cluster"] == true
-                    && matches!(*self.document.get().scenario.start, Start::Authored(..));
+                    && matches!(*self.document.get().scenario.start, Start::Applied(..));
             if let (false, Some(options)) = (is_of_cluster, state.options.as_object_mut()) {
                 options.remove("cluster");
             }

@@ -74,7 +74,7 @@ pub fn Picture(props: &Props) -> Html {
     // The picture stays while an edited cluster is loaded.
     let shown = shown.or_else(|| {
         previous.borrow().clone().filter(|_| {
-            state.error.is_none() && matches!(*state.document().scenario.start, Start::Authored(..))
+            state.error.is_none() && matches!(*state.document().scenario.start, Start::Applied(..))
         })
     });
     let drawn = use_memo(shown, |shown| {

@@ -12,9 +12,9 @@ fn reopened(editor: &Editor<Setup>) -> Editor<Setup> {
 
 pub(super) fn edit_objects(editor: &mut Editor<Setup>, change: impl Fn(&mut Vec<Value>)) {
     editor.edit_all_versions(|setup| {
-        let mut file = setup.authored_file().unwrap();
+        let mut file = setup.applied_file().unwrap();
         change(file["objects"].as_array_mut().unwrap());
-        setup.start = Start::of_authored_file(file).into();
+        setup.start = Start::of_applied_file(file).into();
     });
     editor.moment = RunMoment::START;
 }
@@ -66,7 +66,7 @@ fn assert_released_actions_find_their_pods(recordings: &str) {
         let remaining = recorded().filter(|(_, pod)| pod["existsAtEnd"] == true);
         let remaining = BTreeMap::from_iter(remaining.map(|(pod_name, pod)| {
             let mut labels = pod["labels"].clone();
-            // In an authored cluster, 83ed94b2 omitted this label of real Pods; see tests/upgrade/differences.md.
+            // In an applied cluster, 83ed94b2 omitted this label of real Pods; see tests/upgrade/differences.md.
             if name.starts_with("manifests with Nodes: the second Pod of a DaemonSet")
                 && case["hash"].as_str().unwrap().starts_with("#v4/")
             {
@@ -95,7 +95,7 @@ fn assert_released_actions_find_their_pods(recordings: &str) {
                 assert_same_end(restored(&stored), key);
             }
         }
-        if editor.document().scenario.authored_file().is_some() {
+        if editor.document().scenario.applied_file().is_some() {
             let service = json!({ "apiVersion": "v1", "kind": "Service", "metadata": { "namespace": "default", "name": "added" }, "spec": { "selector": { "app": "added" }, "ports": [{ "port": 80 }] } });
             edit_objects(&mut editor, |objects| objects.push(service.clone()));
             assert_same_end(reopened(&editor), "edited link");

@@ -1,4 +1,4 @@
-//! The start of an authored cluster, in the form in which the Nodes lens edits it.
+//! The start of an applied cluster, in the form in which the Nodes lens edits it.
 
 use super::export::write_actions;
 use super::fields::remove_fields;
@@ -17,15 +17,15 @@ pub struct EditableStart {
 }
 
 impl EditableStart {
-    /// `scenario` and `source` were loaded from the document. A dump lacks the fields to become authored, and gives `None`.
+    /// `scenario` and `source` were loaded from the document. A dump lacks the fields to become applied, and gives `None`.
     pub fn new(document: &ClusterDocument, scenario: Option<&Scenario>, source: &Source) -> Option<Self> {
         let file = match &*document.scenario.start {
-            Start::Authored(file, _) if file["objects"].is_array() => file.clone(),
+            Start::Applied(file, _) if file["objects"].is_array() => file.clone(),
             _ if source.is_snapshot() => return None,
             _ => {
                 let written = document.scenario.written();
                 let (state, file) = written.unwrap_or_else(|| (source.initial_state(), Value::Null));
-                super::start::authored_file(&state, file)
+                super::start::applied_file(&state, file)
             }
         };
         let (skips, others): (Vec<_>, Vec<_>) = document
@@ -47,10 +47,10 @@ impl EditableStart {
 
     pub fn write_to(self, document: &mut ClusterDocument) {
         let notes = match &*document.scenario.start {
-            Start::Authored(_, notes) => notes.clone(),
+            Start::Applied(_, notes) => notes.clone(),
             Start::Observed(_) | Start::File(_) => Vec::new(),
         };
-        document.scenario.start = Start::Authored(self.file, notes).into();
+        document.scenario.start = Start::Applied(self.file, notes).into();
         document.actions = self.actions;
     }
 

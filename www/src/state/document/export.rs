@@ -22,7 +22,7 @@ pub fn scenario_text(
     let observed = || Some(setup.observed()?.to_scenario(&[], Cascade::Background));
     let expanded = || opened.as_ref()?.expanded();
     let Some(mut file) = part
-        .or_else(|| setup.authored_file())
+        .or_else(|| setup.applied_file())
         .or_else(observed)
         .or_else(expanded)
     else {
@@ -79,7 +79,7 @@ pub fn kept_names(scenario: &Scenario) -> BTreeMap<String, String> {
 /// The actions that a file can have. A fault of a Node that has been removed since would make the file invalid.
 fn readable_actions(document: &ClusterDocument, scenario: Option<&Scenario>) -> Document<()> {
     let mut actions = document.actions.clone();
-    if let Some(scenario) = scenario.filter(|_| matches!(*document.scenario.start, Start::Authored(..))) {
+    if let Some(scenario) = scenario.filter(|_| matches!(*document.scenario.start, Start::Applied(..))) {
         let run =
             Run::without_history(scenario.world(scenario.seed), ()).with_scenario(scenario.clone().into());
         let mut performance = Performance::new(Session::new(run), None);

@@ -1,4 +1,4 @@
-//! Makes an authored cluster of manifests that someone wrote.
+//! Makes an applied cluster of manifests that someone wrote.
 
 use super::{EditableStart, Start};
 use crate::state::visible_text;
@@ -14,7 +14,7 @@ impl Start {
         if should_assume {
             assume(&mut file);
         }
-        Start::Authored(file, notes)
+        Start::Applied(file, notes)
     }
 
     /// `None` if the text is a dump.

@@ -65,7 +65,7 @@ impl Plan {
 
     /// The plan of a generated example, or of a scenario whose objects are exactly those of a plan.
     pub fn of_start(start: &Start) -> Option<Self> {
-        let Start::Authored(file, _) = start else {
+        let Start::Applied(file, _) = start else {
             return start.preset()?.topology().map(Plan::of);
         };
         let objects = file["objects"].as_array().filter(|_| file["zones"].is_null())?;

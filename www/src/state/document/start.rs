@@ -47,35 +47,35 @@ pub enum Start {
     /// A dump or a live cluster, as it was found. The edited objects of a listed scenario start like this too.
     Observed(Box<InitialState>),
     /// An applied scenario without actions, and what was skipped in the files that it was read from.
-    Authored(Value, Vec<Note>),
+    Applied(Value, Vec<Note>),
     File(ScenarioSource),
 }
 
 impl Start {
     /// A cluster in which all controllers run. `file` has the other fields of its scenario, or is null.
-    pub fn authored(state: &InitialState, file: Value) -> Self {
-        Start::of_authored_file(authored_file(state, file))
+    pub fn applied(state: &InitialState, file: Value) -> Self {
+        Start::of_applied_file(applied_file(state, file))
     }
 
     /// The objects of an applied scenario.
-    pub fn of_authored_file(mut file: Value) -> Self {
+    pub fn of_applied_file(mut file: Value) -> Self {
         if let Some(fields) = file.as_object_mut() {
             fields.retain(|key, value| !value.is_null() && key != "actions");
         }
-        Start::Authored(file, Vec::new())
+        Start::Applied(file, Vec::new())
     }
 
     /// A state whose objects are all drawn is applied. Any other state is observed.
     pub fn of_state(state: InitialState) -> Self {
         match state.is_drawing() {
-            true => Start::authored(&state, Value::Null),
+            true => Start::applied(&state, Value::Null),
             false => Start::Observed(state.into()),
         }
     }
 
     /// A new cluster. Like that of most tutorials, it has three nodes.
     pub fn blank(title: String, minor: u32) -> Self {
-        Start::authored(
+        Start::applied(
             &InitialState::blank(title, minor),
             json!({ "zones": { "zone-a": 1, "zone-b": 1, "zone-c": 1 } }),
         )
@@ -98,20 +98,20 @@ impl Start {
         for object in file["objects"].as_array_mut()? {
             remove_fields(object, "/spec", &["nodeName"]);
         }
-        Some(Start::of_authored_file(file))
+        Some(Start::of_applied_file(file))
     }
 
     /// The default sample, with its Pods on a Node that does not exist.
     #[cfg(test)]
     pub fn sample_without_nodes() -> Self {
         let start = Start::of_sample(Sample::BASIC, DEFAULT_MINOR).unwrap();
-        let mut file = Setup::new(start).authored_file().unwrap();
+        let mut file = Setup::new(start).applied_file().unwrap();
         file["zones"].take();
         let objects = file["objects"].as_array_mut().unwrap().iter_mut();
         for pod in objects.filter(|object| object["kind"] == "Pod") {
             pod["spec"]["nodeName"] = "node-1".into();
         }
-        Start::of_authored_file(file)
+        Start::of_applied_file(file)
     }
 
     pub fn is_example(&self) -> bool {
@@ -184,9 +184,9 @@ impl Setup {
     }
 
     /// The scenario of a drawing or of manifests.
-    pub fn authored_file(&self) -> Option<Value> {
+    pub fn applied_file(&self) -> Option<Value> {
         let mut file = match &*self.start {
-            Start::Authored(file, _) => file.clone(),
+            Start::Applied(file, _) => file.clone(),
             Start::Observed(_) | Start::File(_) => return None,
         };
         self.minor
@@ -205,7 +205,7 @@ impl Setup {
     pub fn is_applied(&self) -> bool {
         match &*self.start {
             Start::Observed(_) => false,
-            Start::Authored(..) => true,
+            Start::Applied(..) => true,
             Start::File(file) => file.expanded().is_some_and(|file| is_applied(&file)),
         }
     }
@@ -259,13 +259,13 @@ impl Setup {
 
     /// Starts the cluster, unless it is observed. The error is a message for the user.
     pub fn read(&self, lang: Lang) -> Result<Option<Scenario>, String> {
-        let authored = || Some(ScenarioSource::of_value(&self.authored_file()?));
+        let applied = || Some(ScenarioSource::of_value(&self.applied_file()?));
         let mut scenario = self
             .file()
-            .or_else(authored)
+            .or_else(applied)
             .map(|file| self.with_names(&file).unwrap_or(file).read(lang))
             .transpose()?;
-        if let (Some(scenario), Start::Authored(_, notes)) = (&mut scenario, &*self.start) {
+        if let (Some(scenario), Start::Applied(_, notes)) = (&mut scenario, &*self.start) {
             scenario.notes.extend(notes.iter().cloned());
         }
         Ok(scenario)
@@ -286,10 +286,10 @@ impl Setup {
         })
     }
 
-    /// The objects as the user wrote them, and the scenario that lists them. `None` unless the cluster is authored.
+    /// The objects as the user wrote them, and the scenario that lists them. `None` unless the cluster is applied.
     pub fn written(&self) -> Option<(InitialState, Value)> {
         let opened = self.file();
-        let mut file = self.authored_file().or_else(|| opened.as_ref()?.expanded())?;
+        let mut file = self.applied_file().or_else(|| opened.as_ref()?.expanded())?;
         is_applied(&file).then_some(())?;
         let fields = file.as_object_mut()?;
         fields.remove("actions");
@@ -311,8 +311,8 @@ impl Setup {
     }
 }
 
-/// Writes the objects of `state` into `file`, as in [`Start::authored`].
-pub(super) fn authored_file(state: &InitialState, mut file: Value) -> Value {
+/// Writes the objects of `state` into `file`, as in [`Start::applied`].
+pub(super) fn applied_file(state: &InitialState, mut file: Value) -> Value {
     let mut written = state.to_scenario(&[], Cascade::Background);
     for key in [
         "kubeloupe",

@@ -1,4 +1,4 @@
-//! Adds workloads to an authored cluster, and changes them where they are written.
+//! Adds workloads to an applied cluster, and changes them where they are written.
 
 use super::fields::{meta, remove_fields};
 use super::{EditableStart, yaml};

@@ -1,4 +1,4 @@
-//! Edits the zones of an authored cluster. A zone can have Nodes that the field `zones` provides, and listed ones.
+//! Edits the zones of an applied cluster. A zone can have Nodes that the field `zones` provides, and listed ones.
 
 use super::fields::{meta, remove_fields};
 use super::start::DEFAULT_ZONE_COUNT;

@@ -88,16 +88,16 @@ impl Inputs {
     }
 }
 
-/// Whether a file has the top-level key `kubeloupe`, with any version, or is in the short form.
+/// Whether a file has the top-level key `kubeloupe`, with any version, or has `tree` or `steps`.
 pub fn is_scenario(file: &Input) -> bool {
     str::from_utf8(&file.bytes).is_ok_and(|text| is_scenario_text(&file.name, text))
 }
 
 pub(super) fn is_scenario_text(name: &str, text: &str) -> bool {
     /// The limit of a lesson. It also spares searching a large dump.
-    const MAX_SHORT_FORM_BYTES: usize = 256 * 1024;
+    const MAX_FIGURE_BYTES: usize = 256 * 1024;
     let bytes = text.as_bytes();
-    if bytes.len() <= MAX_SHORT_FORM_BYTES && has_tree_or_steps(kubeloupe_formats::Source { name, bytes }) {
+    if bytes.len() <= MAX_FIGURE_BYTES && has_tree_or_steps(kubeloupe_formats::Source { name, bytes }) {
         return true;
     }
     let says = |line: &str| {

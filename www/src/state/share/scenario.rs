@@ -53,7 +53,7 @@ impl SharedCluster {
                 (shared.scenario, shared.epoch) =
                     (state.to_scenario(&[], Cascade::Background), Some(state.epoch));
             }
-            Start::Authored(..) => shared.scenario = setup.authored_file().unwrap_or_default(),
+            Start::Applied(..) => shared.scenario = setup.applied_file().unwrap_or_default(),
             Start::File(_) => shared.scenario_file = setup.file(),
         }
         Ok(shared)
@@ -85,9 +85,7 @@ impl SharedCluster {
         match (&self.scenario_file, self.sample()) {
             (Some(file), _) => Some(Start::File(file.clone())),
             (None, Some(sample)) => Start::of_sample(sample, self.minor()?),
-            (None, None) => {
-                is_applied(&self.scenario).then(|| Start::of_authored_file(self.scenario.clone()))
-            }
+            (None, None) => is_applied(&self.scenario).then(|| Start::of_applied_file(self.scenario.clone())),
         }
     }
 

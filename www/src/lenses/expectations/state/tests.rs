@@ -131,7 +131,7 @@ fn authored(text: &str) -> Compared {
         bytes: text.as_bytes(),
     };
     let file = kubeloupe_formats::scenario::internal::read_expanded(source, Default::default()).unwrap();
-    Compared::new(Editor::new(Document::new(Setup::new(Start::of_authored_file(
+    Compared::new(Editor::new(Document::new(Setup::new(Start::of_applied_file(
         file,
     )))))
 }

@@ -40,7 +40,7 @@ impl PartialEq for SimulatedCluster {
 }
 
 impl SimulatedCluster {
-    /// Returns `None` for a dump that is too large to simulate, and for a scenario that is not authored.
+    /// Returns `None` for a dump that is too large to simulate, and for a scenario that is not applied.
     pub fn new(OpenDocument { cluster, document }: &OpenDocument) -> Option<Self> {
         let (setup, actions) = (&document.scenario, automatic_actions(document));
         let scenario = match &cluster.scenario {

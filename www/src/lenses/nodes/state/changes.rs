@@ -58,7 +58,7 @@ impl NodesState {
         plan.budgets.retain(|budget| budget.0 <= app_count);
         plan.check(lang)?;
         let mut file = match &*start {
-            Start::Authored(file, _) => file.clone(),
+            Start::Applied(file, _) => file.clone(),
             _ => json!({ "kubeloupe": "v2", "title": tr!(lang, source_drawing) }),
         };
         plan.write_to(&mut file);
@@ -67,7 +67,7 @@ impl NodesState {
                 document
                     .actions
                     .retain(|action| !matches!(action.operation, Operation::Skip(_)));
-                document.scenario.start = Start::of_authored_file(file).into();
+                document.scenario.start = Start::of_applied_file(file).into();
             })
         });
         Ok(())

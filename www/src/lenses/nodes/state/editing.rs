@@ -1,4 +1,4 @@
-//! Edits the start of an authored cluster. The user's actions then run again.
+//! Edits the start of an applied cluster. The user's actions then run again.
 
 use super::NodesState;
 use crate::state::{EditableStart, WrittenWorkload, ZONES, zone_name};

@@ -26,7 +26,7 @@ impl NodesState {
             });
         }
         let mut requests = document.actions.iter().flat_map(UserAction::requests);
-        let is_idle = matches!(*document.scenario.start, Start::Authored(..))
+        let is_idle = matches!(*document.scenario.start, Start::Applied(..))
             && requests.all(|request| {
                 request["scale"].is_object()
                     || request["patch"]["spec"]["template"].is_object()

@@ -40,7 +40,7 @@ fn outputs(manifests: &str) -> Vec<String> {
     let inputs = Inputs::one("app.yaml", manifests.as_bytes().to_vec());
     if let Ok(Some(application)) = inputs.manifest_reader().finish() {
         let setup = Setup::new(Start::of_application(application, "app", DEFAULT_MINOR, true));
-        let (export, document) = (setup.authored_file().unwrap().to_string(), Document::new(setup));
+        let (export, document) = (setup.applied_file().unwrap().to_string(), Document::new(setup));
         let (request, _) = figure_request(&document, Lens::Deletion, &export, &[], Disclosure::Public);
         outputs.extend([written(&document, Disclosure::Public), json!(request).to_string()]);
     }

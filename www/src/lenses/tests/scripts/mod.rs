@@ -30,7 +30,7 @@ fn with_objects(mut file: Value, manifests: &str) -> Scenario {
 
 fn drawing(manifests: &str) -> Scenario {
     let mut file = Setup::new(Start::blank(String::new(), 34))
-        .authored_file()
+        .applied_file()
         .unwrap();
     file.as_object_mut().unwrap().remove("zones");
     file["steps"] = json!([]);

@@ -35,7 +35,7 @@ pub fn edited(setup: &Setup, source: &Source, edit: Edit) -> Result<EditedSetup,
     let (focus, positions) = (applied.focus.map(|key| target(cluster, key)), positions.clone());
     let weight = objects.len() + cluster.names.len();
     let start = match file {
-        Some(file) => Start::authored(&applied.state, file),
+        Some(file) => Start::applied(&applied.state, file),
         None => Start::of_state(applied.state),
     };
     Ok(EditedSetup {

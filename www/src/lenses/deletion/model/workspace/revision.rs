@@ -134,7 +134,7 @@ impl RevisionRun {
                 .iter()
                 .all(|problem| !remaining.contains(&(one.object.meta.uid, *problem)))
         };
-        // In an authored cluster, whatever happens follows from what the user wrote.
+        // In an applied cluster, whatever happens follows from what the user wrote.
         let baseline = workspace
             .baseline
             .as_ref()

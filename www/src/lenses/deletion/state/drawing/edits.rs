@@ -73,7 +73,7 @@ impl DrawingStore {
         let (loader, lang) = (&self.loader, self.loader.shell.language());
         let start = loader.document.get().scenario.start.clone();
         let title = match (&*start, start.preset()) {
-            (Start::Authored(file, _), _) if let Some(title) = file["title"].as_str() => title.to_owned(),
+            (Start::Applied(file, _), _) if let Some(title) = file["title"].as_str() => title.to_owned(),
             (_, Some(preset)) => preset.title(lang),
             _ => loader
                 .cluster

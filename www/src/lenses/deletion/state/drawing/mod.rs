@@ -247,7 +247,7 @@ impl DrawingStore {
                 .iter()
                 .all(|request| request.get("delete").is_some())
         };
-        let is_written = matches!(*document.scenario.start, Start::Authored(..)) && cluster.has_files();
+        let is_written = matches!(*document.scenario.start, Start::Applied(..)) && cluster.has_files();
         if !self.release_deleted()
             && self.current.get().is_none()
             && (is_written || document.actions.len() > 1 || !document.actions.iter().all(is_deletion))

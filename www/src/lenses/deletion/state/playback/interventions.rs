@@ -57,8 +57,8 @@ impl PlaybackStore {
     /// Whether the run has actions that an edit must keep. A deletion that was only played becomes a preview again, and so
     /// does the single deletion in a dump, whose forecast is its result.
     pub fn has_own_actions(&self) -> bool {
-        let is_authored = self.run(|run| run.world().cluster().is_applied()) == Some(true);
-        self.state().has_acted || is_authored && !self.plays_preview.get()
+        let is_applied = self.run(|run| run.world().cluster().is_applied()) == Some(true);
+        self.state().has_acted || is_applied && !self.plays_preview.get()
     }
 
     pub fn plays_only_preview(&self) -> bool {

@@ -176,7 +176,7 @@ fn earlier_preset(slug: &str, options: Value) -> Result<NodesState, String> {
 fn built(plan: Plan) -> NodesState {
     let mut file = json!({ "kubeloupe": "v2" });
     plan.write_to(&mut file);
-    opened_setup(Setup::new(Start::of_authored_file(file)))
+    opened_setup(Setup::new(Start::of_applied_file(file)))
 }
 
 fn script(text: &str) -> ScenarioSource {

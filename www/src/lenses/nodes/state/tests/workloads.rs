@@ -18,7 +18,7 @@ fn deployment(namespace: &str, name: &str) -> ObjectRef {
 fn failed_clusters() -> [(NodesState, ObjectRef); 4] {
     let fail = || add(20, FaultKind::Down, FaultTarget::Zone(0));
     let (opened, web) = (manifests(WEB).then(fail()), deployment("default", "web"));
-    let mut manifest = opened.document().scenario.authored_file().unwrap()["objects"][0].take();
+    let mut manifest = opened.document().scenario.applied_file().unwrap()["objects"][0].take();
     manifest["metadata"] = json!({ "name": "web", "namespace": "default" });
     let blank = opened_setup(Setup::new(Start::blank("new".to_owned(), MINOR)));
     let created = blank.after(|state| state.add_requests(vec![json!({ "create": manifest })]));

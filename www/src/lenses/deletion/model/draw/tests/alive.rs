@@ -99,7 +99,7 @@ fn scaling_adds_one_pod_and_a_deleted_pod_comes_back() {
 fn object_that_a_controller_created_cannot_be_edited() {
     let template = json!({ "metadata": { "labels": { "a": "b" } }, "spec": { "containers": [{ "name": "a", "image": "a" }] } });
     let set = json!({ "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": { "name": "db", "namespace": "default" }, "spec": { "selector": { "matchLabels": { "a": "b" } }, "template": template } });
-    let opened = Opened::new(Start::of_authored_file(
+    let opened = Opened::new(Start::of_applied_file(
         json!({ "kubeloupe": "v2", "objects": [set] }),
     ));
     let rename = |kind, name| {
