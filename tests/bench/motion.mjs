@@ -31,7 +31,13 @@ function deletion() {
   );
   const target = { kind: "Deployment", namespace: "shop", name: "web", propagationPolicy: "Foreground" };
   const controllers = ["garbagecollector", "namespace", "kubelet"];
-  return { kubeloupe: "v2", start: "listed", controllers, objects: [root, ...sets, ...pods], actions: [{ delete: target }] };
+  return {
+    kubeloupe: "v2",
+    start: "listed",
+    controllers,
+    objects: [root, ...sets, ...pods],
+    actions: [{ delete: target }],
+  };
 }
 
 /** Zones of equal size with two Pods on each node. One zone fails. */

@@ -57,7 +57,11 @@ export function zones(setup: Setup): void {
   const programs = dists.map((dist) => cli({ ...setup, dist }, "run", file, "--json"));
   const generate = { zones: 4, nodesPerZone: 250, podsPerNode: 2 };
   const clusters = {
-    "Pods that are not replaced": { start: "listed", controllers: ["kubelet", "nodelifecycle", "tainteviction"], generate },
+    "Pods that are not replaced": {
+      start: "listed",
+      controllers: ["kubelet", "nodelifecycle", "tainteviction"],
+      generate,
+    },
     "Applied, with ReplicaSets": { generate: { ...generate, replicaSets: true } },
   };
   printTable(

@@ -92,8 +92,9 @@ fn expectations_prevent_surplus_pods_while_the_cache_lags() {
         [3, 0]
     );
     let ignoring = EXPECTATIONS.replace("actions:", "actions:\n  - fault: { ignoreExpectations: {} }");
-    // The scaling, the controller's own status update and the patch each cause a sync, which creates three Pods.
-    assert_eq!(count(&ignoring, "create"), 9);
+    // Until the first Pod is seen, the scaling, the controller's own status update and the patch each cause a sync, which
+    // creates three Pods.
+    assert_eq!(count(&format!("{ignoring}until: 10s"), "create"), 9);
 }
 
 #[wasm_bindgen_test]
@@ -110,9 +111,10 @@ fn a_zone_is_tainted_at_the_rate_that_its_health_allows() {
     };
     // One node every 10 seconds, once the grace period of 50 seconds is over.
     assert_eq!(taint_times(ZONES), ["50.1s", "60.1s", "70.1s"]);
-    // If at least 55% of a zone fails, a small zone stops, and a large one slows to one node every 100 seconds.
+    // If at least 55% of a zone fails, a small zone stops after one node, and a large one slows to one node every
+    // 100 seconds.
     let unhealthy = ZONES.replace("count: 3", "count: 6");
-    assert_eq!(taint_times(&unhealthy), [""; 0]);
+    assert_eq!(taint_times(&unhealthy), ["50.2s"]);
     let large = format!("{unhealthy}flags: {{ large-cluster-size-threshold: 7 }}");
     // As an `f32`, the rate is slightly below 0.01, so each token just misses a pass, of which there is one every 100 ms.
     assert_eq!(taint_times(&large), ["50.1s", "150.2s", "250.3s"]);

@@ -12,15 +12,15 @@ use std::path::{Path, PathBuf};
 const SKIPPED_KEYS: [&str; 6] = ["busy", "cornerBox", "error", "listed", "screen", "writtenFile"];
 
 /// The recorded keys that today's rules change, each with its case and today's value.
-fn changed_results() -> [Value; 6] {
-    let normal = json!(["zone-a Normal", "zone-b Normal", "zone-c Normal"]);
+fn changed_results() -> [Value; 4] {
     [
-        // An unchanged example shows the usual outcome of the taint race (ND-4). One more node is tainted, and the
-        // health check that changes the zones' states ends up to 200 ms after the link's moment.
-        json!(["b0935944: links: nodes example", "runs",
-            [{ "complete": true, "shown": true, "notReady": 10, "tainted": 7, "evicted": 21 }]]),
-        json!(["b0935944: links: nodes example", "zones", normal]),
-        json!(["ff55295: links: nodes preset", "zones", normal]),
+        // An unchanged example shows the usual outcome of the taint race (ND-4), so the health check that changes the
+        // zone's state ends 200 ms after the link's moment.
+        json!([
+            "ff55295: links: nodes preset",
+            "zones",
+            ["zone-a Normal", "zone-b Normal", "zone-c Normal"]
+        ]),
         // The file selects the StatefulSet and DaemonSet controllers, which then only wrote revisions. They now create Pods.
         json!(["v0.1.0: links: scenario-sets", "objects", 9]),
         // These positions are the numbers of steps. More controllers run, so they stand for an earlier moment.
