@@ -1,6 +1,6 @@
-kubeloupe: v1
+kubeloupe: v2
 title: Deleting a Database
-controllers: ["*"]
+start: listed
 settle: true
 finalizers: { db.acme.io/backup: { after: 20s } }
 kinds: [{ apiVersion: db.acme.io/v1, kind: Database }]

@@ -2,6 +2,7 @@
 // Unless KUBELOUPE_EXHAUSTIVE is set, it opens a sample of each kind, from the latest release that has one.
 // Native tests replay all links and stored states of the lenses.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { APP_URL, openApp, WORKBENCH } from "../e2e/helpers/app.mjs";
 import { startBrowser } from "../e2e/helpers/browser.mjs";
@@ -91,8 +92,20 @@ const started = ({ lessons }) =>
     )
     .sort((one, other) => one.id.localeCompare(other.id));
 
+const CHANGED = JSON.parse(readFileSync(new URL("changed.json", import.meta.url), "utf8"));
+
+/** The `app.json` of a release, with the states that today's rules give. */
+function expectedOf(release) {
+  const recorded = frozen("app.json", release);
+  for (const [name, { state, onScreen }] of Object.entries(CHANGED)) {
+    const [ownRelease, section, key] = name.split(": ");
+    if (ownRelease === release) Object.assign(recorded[section][key].state ?? recorded[section][key], state, onScreen);
+  }
+  return recorded;
+}
+
 /** A link to a state that no exported scenario has. The default sample would already match its own export. */
-const UNEXPORTED = frozen("app.json", "ff55295").links.request;
+const UNEXPORTED = expectedOf("ff55295").links.request;
 
 const shownLike = async (state) => comparable(await screenState(page, Object.keys(state)), state);
 
@@ -101,7 +114,7 @@ const assertState = (state, compared = (whole) => whole) =>
   eventuallyEqual(async () => compared(await shownLike(state)), compared(comparable(state)));
 
 for (const release of RELEASES.toReversed()) {
-  const recorded = frozen("app.json", release);
+  const recorded = expectedOf(release);
   // The releases drew no zone in the example with a drain, so they recorded none. Its nodes have no zone label.
   for (const value of [recorded.links, recorded.scenarios, recorded.storage].flatMap((all) => Object.values(all))) {
     const state = value.state ?? value;

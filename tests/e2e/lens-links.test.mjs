@@ -208,10 +208,8 @@ test("invalid lens data in a link is reported", async (t) => {
     [{ hash: { preset: "templates", at: 0, options: { tab: 99 } } }, '"tab" has an invalid value'],
     [{ hash: { preset: "templates", at: 0, options: 7 } }, "settings are damaged"],
     [{ nodes: { script: { name: "bad.yaml", text: "kubeloupe: [", files: {} }, at: 0 } }, "bad.yaml"],
-    ...["hash", "expectations", "nodes"].map((lens) => [
-      { [lens]: { preset: "<b>x", at: 0 } },
-      'no preset named "<b>x"',
-    ]),
+    [{ hash: { preset: "<b>x", at: 0 } }, 'no preset named "<b>x"'],
+    ...["expectations", "nodes"].map((lens) => [{ [lens]: { preset: "<b>x", at: 0 } }, "damaged"]),
   ]) {
     await page.evaluate((hash) => location.assign(hash), encode(content));
     await page.locator(".problem", { hasText }).getByRole("button").click();

@@ -130,7 +130,7 @@ test("an opened dump or scenario replaces the sample", async (t) => {
     actions: [{ at: "9s", fault: { zoneOutage: { zone: "zone-a", count: 2 } } }],
   };
   await openFiles(page, jsonFile("two.json", scenario));
-  await outcomeIs(lens, "6 Pods evicted from zone-a");
+  await outcomeIs(lens, "6 workloads down");
   await openTab(page, "Settings");
   await lens.getByRole("button", { name: /^9\ss You fail zone-a/ }).waitFor();
   const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));

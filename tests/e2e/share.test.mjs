@@ -55,6 +55,6 @@ test("the picture, report and scenario can be saved", async (t) => {
   );
   assert.match(report, /Service shop\/web is down/);
   const { kubeloupe, objects, actions } = JSON.parse(await save("Save cluster"));
-  assert.deepEqual([kubeloupe, objects.length, actions[0].delete.propagationPolicy], ["v1", 139, "Foreground"]);
+  assert.deepEqual([kubeloupe, objects.length, actions[0].delete.propagationPolicy], ["v2", 139, "Foreground"]);
   await assertAccessible(page);
 });

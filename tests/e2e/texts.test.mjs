@@ -31,7 +31,7 @@ test("texts load when they are needed, and results that were computed before are
   const nodes = await next(page);
 
   await chooseMore(page, "中文");
-  await shows(dock(page, `[data-step="${nodes.step}"]`), ".dock-caption", /^[^a-z]*\p{Script=Han}.*。/u);
+  await shows(dock(page, `[data-step="${nodes.step}"]`), ".dock-caption", CHINESE);
   await page.evaluate(() => location.assign("#/deletion"));
   await page.locator(".nodes-lens").waitFor({ state: "hidden" });
   await shows(dock(page), ".dock-caption", CHINESE);

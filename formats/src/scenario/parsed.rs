@@ -115,9 +115,7 @@ impl<'s> ParsedScenario<'s> {
                 error
             }
         })?;
-        let mut fields = fields
-            .filter(|fields| !fields.is_empty())
-            .ok_or_else(|| source_error(source.name, Problem::MissingField("objects")))?;
+        let mut fields = fields.ok_or_else(|| source_error(source.name, Problem::MissingField("objects")))?;
         let Objects { unpacked, packed, .. } = objects.into_inner();
         if let Some(listed) = fields.get_mut("objects") {
             *listed = unpacked.into();

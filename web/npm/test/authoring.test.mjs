@@ -71,12 +71,12 @@ test("a scenario reads files only from its folder", async () => {
   await mkdir(inner);
   await symlink(join(folder, "extra.yaml"), join(inner, "link.yaml"));
   await writeFile(join(inner, "broken.yaml"), "kind: Pod\nmetadata: [");
-  assert.throws(withFile("../extra.yaml", inner), /scenario.yaml:17: .*outside/);
+  assert.throws(withFile("../extra.yaml", inner), /scenario.yaml:16: .*outside/);
   assert.throws(withFile("link.yaml", inner), /outside/);
-  assert.throws(withFile("missing.yaml", inner), /scenario.yaml:17: .*missing.yaml/);
+  assert.throws(withFile("missing.yaml", inner), /scenario.yaml:16: .*missing.yaml/);
   assert.throws(withFile("broken.yaml", inner), /scenario.yaml: broken.yaml.*line 2/);
   assert.throws(withFile("extra.yaml"), /`folder` option/);
-  assert.throws(withFile("inner", folder), /scenario.yaml:17: .*link.yaml, which is a link/);
+  assert.throws(withFile("inner", folder), /scenario.yaml:16: .*link.yaml, which is a link/);
 });
 
 test("a listed file is UTF-8 or UTF-16 text", async () => {
@@ -89,7 +89,7 @@ test("a listed file is UTF-8 or UTF-16 text", async () => {
     assert.deepEqual(published.metadata, { name: "saved", namespace: "default" });
   }
   await writeFile(join(folder, "saved.yaml"), text, "latin1");
-  assert.throws(build, /scenario.yaml:17: .*save it as UTF-8/);
+  assert.throws(build, /scenario.yaml:16: .*save it as UTF-8/);
 });
 
 test("the CLI writes frames and a still, and prints their snippet", async () => {
@@ -131,16 +131,16 @@ test("the CLI writes an animation, or stills that have one size and sort in orde
 });
 
 test("a lesson that is invalid, unused or wrong is rejected unless strict is false, but a likely misspelling is not", () => {
-  // Only an authored lesson can list files.
-  const unused = `${OWNER.replace("authored: true", "authored: false")}files: [extra.yaml]\nlesson: { steps: [{ say: Hello. }] }\n`;
+  // Only a lesson in an applied cluster can list files.
+  const unused = `${OWNER.replace(/^title:.*/m, "start: listed")}files: [extra.yaml]\nlesson: { steps: [{ say: Hello. }] }\n`;
   for (const [scenario, code] of [
     [TYPO, "input"],
     [unused, "input"],
     [FALSE_CLAIM, "expectation"],
   ]) {
-    assert.equal(figure(scenario, { folder, strict: false }).warnings[0].line, 17);
+    assert.equal(figure(scenario, { folder, strict: false }).warnings[0].line, 16);
     for (const options of [{}, { strict: undefined }, { strict: null }, { strict: true }]) {
-      assert.throws(() => figure(scenario, { folder, ...options }), { code, message: /^scenario.yaml:17: / });
+      assert.throws(() => figure(scenario, { folder, ...options }), { code, message: /^scenario.yaml:16: / });
     }
   }
   assert.equal(figure(`${OWNER}lesson: { hide: [Secrte] }\n`).warnings.length, 1);
@@ -163,18 +163,18 @@ steps:
 test("the CLI writes nothing after an error", async () => {
   for (const name of ["dump.json", "taken.values.json"]) await writeFile(join(folder, name), "{}");
   for (const [args, input, code, message] of [
-    ["- -o b.svg", FAILING, 1, /standard input:16: .*Secret shop\/dependent.*stuck.*deleted/],
-    ["- -o b.svg", `${OWNER}titel: x\n`, 2, /standard input:17: .*titel/],
+    ["- -o b.svg", FAILING, 1, /standard input:15: .*Secret shop\/dependent.*stuck.*deleted/],
+    ["- -o b.svg", `${OWNER}titel: x\n`, 2, /standard input:16: .*titel/],
     ["owner.yaml -o b.svg -o dump.json", "", 2, /not overwritten/],
     ["owner.yaml -o b.svg -o b.png", "", 2, /needs -o NAME.json/],
     ["owner.yaml -o b.json --step 1", "", 2, /need -o NAME.svg/],
     ["owner.yaml -o b.json --animate", "", 2, /need -o NAME.svg/],
     ["owner.yaml -o b.svg --animate --step all", "", 2, /cannot be combined/],
-    ["- -o b.svg -o b.json", TYPO, 2, /standard input:17: .*deleted/],
-    ["- -o b.svg -o b.json", FALSE_CLAIM, 1, /standard input:17: .*assert/],
+    ["- -o b.svg -o b.json", TYPO, 2, /standard input:16: .*deleted/],
+    ["- -o b.svg -o b.json", FALSE_CLAIM, 1, /standard input:16: .*assert/],
     ["- -o b.svg -o b.json", HIDDEN_REFUSAL, 1, /standard input:3: .*409/],
-    ["- -o b.svg --no-strict --strict", FALSE_CLAIM, 1, /standard input:17: .*assert/],
-    ["- -o b.svg --no-strict", FAILING, 1, /standard input:16: /],
+    ["- -o b.svg --no-strict --strict", FALSE_CLAIM, 1, /standard input:16: .*assert/],
+    ["- -o b.svg --no-strict", FAILING, 1, /standard input:15: /],
     ["- -o b.svg -o taken.json", SLIDER, 2, /taken.values.json exists/],
   ]) {
     const result = await cli(args, input);
@@ -189,7 +189,7 @@ test("the CLI builds a false figure on request, with a warning", async () => {
   for (const flags of ["--no-strict", "--strict --no-strict", "--strict=false"]) {
     const { code, stderr } = await cli(`- -o false.svg ${flags}`, FALSE_CLAIM);
     assert.equal(code, 0, flags);
-    assert.match(stderr, /warning: standard input:17: .*assert/);
+    assert.match(stderr, /warning: standard input:16: .*assert/);
   }
 });
 
@@ -264,11 +264,11 @@ for (const [name, render] of Object.entries(RENDERERS)) {
   });
 
   test(`${name}: errors name the Markdown file and line`, async () => {
-    await assert.rejects(render(fenced(FAILING)), /page.md:19: .*Secret shop\/dependent/);
-    await assert.rejects(render(fenced(OWNER.replace("title:", "titel:"))), /page.md:6: .*titel/);
+    await assert.rejects(render(fenced(FAILING)), /page.md:18: .*Secret shop\/dependent/);
+    await assert.rejects(render(fenced(OWNER.replace("title:", "titel:"))), /page.md:5: .*titel/);
     await assert.rejects(
       render(fenced(OWNER.replace("delete: { kind: ConfigMap", "delete: { kind: Map"))),
-      /page.md:17: /,
+      /page.md:16: /,
     );
     await assert.rejects(render(fenced(OWNER, "view=nodes")), /page.md:3: .*view=nodes.*lens/);
     await assert.rejects(render(fenced("")), /page.md:\d+: /);
@@ -276,9 +276,9 @@ for (const [name, render] of Object.entries(RENDERERS)) {
 
   test(`${name}: strict is an option of the plugin and of a block`, async (t) => {
     const warn = t.mock.method(console, "warn", () => {});
-    await assert.rejects(render(fenced(TYPO)), /page.md:20: .*deleted/);
-    await assert.rejects(render(fenced(FALSE_CLAIM)), /page.md:20: .*assert/);
-    await assert.rejects(render(fenced(FALSE_CLAIM, "strict"), { strict: false }), /page.md:20: .*assert/);
+    await assert.rejects(render(fenced(TYPO)), /page.md:19: .*deleted/);
+    await assert.rejects(render(fenced(FALSE_CLAIM)), /page.md:19: .*assert/);
+    await assert.rejects(render(fenced(FALSE_CLAIM, "strict"), { strict: false }), /page.md:19: .*assert/);
     await assert.rejects(render(fenced(OWNER, "strict=no")), /page.md:3: .*true, false/);
     await render(fenced(TYPO, "strict=false"), { strict: true });
     await render(fenced(TYPO), { strict: false });
@@ -295,7 +295,7 @@ for (const [name, render] of Object.entries(RENDERERS)) {
     };
     const [, box, , next] = elements(parseFragment(await renderIn("dev", "development")));
     assert.deepEqual([attributes(box).class, next.tagName], ["kubeloupe-error", "kube-loupe"]);
-    assert.match(box.childNodes[0].value, /page.md:20: .*assert/);
+    assert.match(box.childNodes[0].value, /page.md:19: .*assert/);
     assert.equal(printed.mock.calls[0].arguments[0], box.childNodes[0].value);
     await assert.rejects(renderIn("build", "development"), /assert/);
     await assert.rejects(renderIn("start", "production"), /assert/);

@@ -126,16 +126,16 @@ test("a file is fetched, and a step is shown by its number or by a link", async 
   );
 });
 
-test("the step attribute opens a v1 link from release 0.1.0 at the same time", async (t) => {
+test("the step attribute opens a v1 link from release 0.1.0 at the same step", async (t) => {
   const { hash, state } = frozen("app.json").links.branched;
   const { page } = await open(t, `<kube-loupe step="${hash}"></kube-loupe>`);
-  await page.locator(`.dock[data-complete="true"][data-time="${state.position.time}"]`).waitFor();
+  await page.locator(`.dock[data-complete="true"][data-step="${state.position.step}"]`).waitFor();
 });
 
 test("the step attribute opens a v2 link", async (t) => {
   const { hash, state } = frozen("app.json").links.plain;
   const { page } = await open(t, `<kube-loupe step="${hash.replace("#v1/", "#v2/")}"></kube-loupe>`);
-  await page.locator(`.dock[data-complete="true"][data-time="${state.position.time}"]`).waitFor();
+  await page.locator(`.dock[data-complete="true"][data-step="${state.position.step}"]`).waitFor();
 });
 
 test("a scenario is played, from a child script or by its built-in name", async (t) => {

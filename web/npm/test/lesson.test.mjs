@@ -29,7 +29,7 @@ test("the schema accepts every lesson and rejects mistakes", async () => {
     ["zh:", "french:"],
     ["all: removed", "all: vanished"],
     ["keeps:", "never: removed, keeps:"],
-    ["authored: true", "files: [dump.json]"],
+    ["kubeloupe: v2", "kubeloupe: v3"],
   ]) {
     assert.equal(validate(parse(example.replace(from, to))), false, to);
   }
@@ -47,7 +47,7 @@ test("run reports the answers and solutions of the guide's example", async () =>
 test("a right solution that misses a goal gives exit code 1", async () => {
   const { code, stdout } = await run(example.replace(" --cascade=orphan", ""), "--markdown");
   assert.equal(code, 1);
-  assert.match(stdout, /✗.*32.*right.*Does not meet: The Pod still exists/);
+  assert.match(stdout, /✗.*31.*right.*Does not meet: The Pod still exists/);
 });
 
 test("an assertion that the run contradicts gives exit code 1", async () => {
@@ -79,7 +79,7 @@ test("a missing event gives exit code 2, and --events still lists the events", a
   const broken = example.replace("at: removed Pod shop/report-a", "at: removed Pod shop/other");
   const { code, stderr } = await run(broken);
   assert.equal(code, 2);
-  assert.match(stderr, /:23: lesson\.steps\[2\]\.at: .*never happens/);
+  assert.match(stderr, /:22: lesson\.steps\[2\]\.at: .*never happens/);
   assert.match(stderr, /^ {2}removed Pod shop\/report-a$/m);
   const listed = await run(broken, "--events");
   assert.equal(listed.code, 0);
@@ -111,7 +111,7 @@ test("run warns about an action on a misspelled name, and still succeeds", async
     example.split("lesson:")[0].replace("report, prop", "reprot, prop").slice(example.indexOf("\n")),
   );
   assert.equal(code, 0);
-  assert.match(stderr, /warning: .*:13: actions\[0\]\.delete\.name: .*Did you mean `Job shop\/report`/);
+  assert.match(stderr, /warning: .*:12: actions\[0\]\.delete\.name: .*Did you mean `Job shop\/report`/);
 });
 
 test("figure prints the lesson element for a file with a question or a challenge", async (t) => {

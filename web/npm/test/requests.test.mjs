@@ -115,11 +115,19 @@ const REFUSED = [
 
 const SCENARIOS = [
   {},
-  { kubeloupe: "v1", title: "A title", kubernetes: "1.33", seed: 2, schedule: "random", stepByRequest: true },
+  {
+    kubeloupe: "v2",
+    start: "listed",
+    title: "A title",
+    kubernetes: "1.33",
+    seed: 2,
+    schedule: "random",
+    stepByRequest: true,
+  },
   { switches: { namespace_pods_first: true }, featureGates: { PodDeletionCost: false }, until: "1m", maxSteps: 100 },
   { flags: { "concurrent-gc-syncs": 2 }, latency: { watch: "1s", api: "1ms", podStart: "3s" } },
-  { snapshot: true, resume: true, objects: [object("v1", "ConfigMap", "map")] },
-  { authored: true, settle: false, assume: true, imported: [], generatedNames: {}, files: [] },
+  { snapshot: true, objects: [object("v1", "ConfigMap", "map")] },
+  { settle: false, assume: true, imported: [], generatedNames: {}, files: [] },
   { finalizers: { "example.com/hold": { after: "1s" }, "example.com/other": {} } },
   { kinds: [{ apiVersion: "example.com/v1", kind: "Cache", resource: "caches", namespaced: false, served: false }] },
   {
@@ -128,7 +136,7 @@ const SCENARIOS = [
   },
   { generate: { zones: 2, nodesPerZone: 1, podsPerNode: 1, tolerationSeconds: 10, replicaSets: true } },
   { generate: {}, nodes: {}, latency: {}, garbageCollector: {}, expect: {} },
-  { authored: true, zones: { a: 1, b: {}, c: { nodes: 2, cpu: 2, memory: "4Gi" }, d: { cpu: "500m", memory: 4e9 } } },
+  { zones: { a: 1, b: {}, c: { nodes: 2, cpu: 2, memory: "4Gi" }, d: { cpu: "500m", memory: 4e9 } } },
   {
     ...CLUSTER,
     nodes: { leaseRenewInterval: "5s", statusReportInterval: "1m", taintDuringPass: true, zonalVolumes: false },

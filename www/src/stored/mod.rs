@@ -75,7 +75,8 @@ impl StoredState {
         let mut editor = shared.editor(start, lang)?;
         editor.edit_all_versions(|setup| setup.minor = minor);
         match &self.migration {
-            Some(migration) => migration.apply(shared, editor, lang, budget).await,
+            // These futures hold whole workspaces. Unless they are boxed, the quick build overflows its stack.
+            Some(migration) => Box::pin(migration.apply(shared, editor, lang, budget)).await,
             None => Ok((editor, Vec::new())),
         }
     }
@@ -95,7 +96,8 @@ impl Migration {
         let mut round = 0;
         loop {
             round += 1;
-            let (mut editor, dropped) = self.place_actions(shared, opened.clone(), lang, budget).await?;
+            let (mut editor, dropped) =
+                Box::pin(self.place_actions(shared, opened.clone(), lang, budget)).await?;
             self.keep_scaled_replica_sets(&mut editor);
             keep_taint_race(shared, &mut editor);
             let mut notes =
@@ -128,9 +130,14 @@ impl Migration {
         let setup = editor.document().scenario.clone();
         let placed = match (&self.lens, &self.place) {
             (Some((Lens::Nodes, state)), _) => {
-                return Ok((nodes::editor(setup, state, lang, budget).await?, 0));
+                return Ok((Box::pin(nodes::editor(setup, state, lang, budget)).await?, 0));
             }
-            (Some((_, state)), _) => return Ok((expectations::editor(setup, state, lang, budget).await?, 0)),
+            (Some((_, state)), _) => {
+                return Ok((
+                    Box::pin(expectations::editor(setup, state, lang, budget)).await?,
+                    0,
+                ));
+            }
             (None, Some(place)) => place.play(&mut load(setup.clone(), lang, budget).await?.0, setup, shared),
             (None, None) if deletion::has_choices(&editor) => {
                 deletion::keep_possible_choices(&mut load(setup, lang, budget).await?.0, editor)
@@ -185,10 +192,10 @@ pub async fn load(
     setup: Setup,
     lang: Lang,
     budget: &mut WorkBudget,
-) -> Result<(Workspace, OpenDocument), String> {
+) -> Result<(Box<Workspace>, OpenDocument), String> {
     let scenario = setup.read(lang)?.map(Arc::new);
     let mut workspace = match &scenario {
-        None => Workspace::in_slices(setup.observed().ok_or("")?, budget).await,
+        None => Box::pin(Workspace::in_slices(setup.observed().ok_or("")?, budget)).await,
         Some(read) => {
             let configured = setup.settings.configure(read);
             let mut preview = setup
@@ -201,7 +208,13 @@ pub async fn load(
                 budget.record_work(BATCH_STEPS as usize).await;
             }
             let previewed = preview.map(ScenarioPreview::finish);
-            Workspace::of_scenario(read.title.clone(), &configured, previewed, budget).await
+            Box::pin(Workspace::of_scenario(
+                read.title.clone(),
+                &configured,
+                previewed,
+                budget,
+            ))
+            .await
         }
     };
     while !workspace.warm_up(BATCH_STEPS) {
@@ -218,5 +231,5 @@ pub async fn load(
         cluster: cluster.into(),
         document: Document::new(setup).into(),
     };
-    Ok((workspace, open))
+    Ok((workspace.into(), open))
 }

@@ -2,6 +2,7 @@
 
 use super::history::{PodHistory, PodSample};
 use super::narration::sentences;
+use super::turning_points::Kind;
 use super::{Mark, NodeHistory, NodeRecorder, NodeStateFlags, NodeStep, steps};
 use crate::lenses::events::{KeyEvent, join_sentences};
 use crate::run::Run;
@@ -155,8 +156,11 @@ impl NodeReport {
         let main_count = steps.iter().filter(|step| Some(step.rank()) == main_rank).count();
         steps.truncate(main_count.max(2));
         sort_by_key(&mut steps, |step| step.order);
-        // Only the main steps get their causes.
-        let has_cause = |step: &NodeStep| Some(step.rank()) == main_rank && main_count < MAX_CAPTION_STEPS;
+        // Only the main steps get their causes, and so does a taint that seems to contradict them.
+        let has_cause = |step: &NodeStep| {
+            (Some(step.rank()) == main_rank || step.kind == Kind::TaintedBeforeStop)
+                && main_count < MAX_CAPTION_STEPS
+        };
         if let Some(caption) = sentences(&steps, has_cause, lang).into_iter().reduce(join) {
             caption
         } else if self.steps.first().is_none_or(|first| time < first.since) {

@@ -4,31 +4,15 @@
 use super::{StoredState, of_link, storage};
 use crate::state::Lens;
 
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The keys of a recorded state that only a browser can check, and `listed`, which `lenses::tests::releases` checks.
 const SKIPPED_KEYS: [&str; 6] = ["busy", "cornerBox", "error", "listed", "screen", "writtenFile"];
 
-/// The recorded keys that today's rules change, each with its case and today's value.
-fn changed_results() -> [Value; 4] {
-    [
-        // An unchanged example shows the usual outcome of the taint race (ND-4), so the health check that changes the
-        // zone's state ends 200 ms after the link's moment.
-        json!([
-            "ff55295: links: nodes preset",
-            "zones",
-            ["zone-a Normal", "zone-b Normal", "zone-c Normal"]
-        ]),
-        // The file selects the StatefulSet and DaemonSet controllers, which then only wrote revisions. They now create Pods.
-        json!(["v0.1.0: links: scenario-sets", "objects", 9]),
-        // These positions are the numbers of steps. More controllers run, so they stand for an earlier moment.
-        json!(["v0.1.0: links: fix", "position", { "time": "20475000000" }]),
-        json!(["ff55295: links: expectations cluster", "runs",
-            [{ "complete": true, "replicaSets": 1, "storedPods": 0, "cachedPods": 0 }]]),
-    ]
-}
+/// The recorded keys that today's rules change, by the name of their case.
+const CHANGED: &str = include_str!("../../../../tests/compat/changed.json");
 
 /// The folder of each release, with the content of its `app.json`.
 pub fn recorded_releases() -> Vec<(PathBuf, Value)> {
@@ -57,7 +41,7 @@ pub fn recorded_cases(section: &str) -> Vec<(String, Value)> {
 /// lens. Each recorded key must have the same value.
 pub fn assert_released_states(lens: Lens, open: impl Fn(StoredState) -> Value) {
     let (mut count, mut mismatches) = (0, Vec::new());
-    let changed_results = changed_results();
+    let changed: Value = CHANGED.parse().unwrap();
     for (name, case) in ["links", "storage"].into_iter().flat_map(recorded_cases) {
         if case["state"]["screen"].as_str().unwrap_or("deletion") != lens.slug() {
             continue;
@@ -71,10 +55,7 @@ pub fn assert_released_states(lens: Lens, open: impl Fn(StoredState) -> Value) {
         assert!(case["storage"].is_object() || stored.saved.lens() == lens);
         let state = open(stored);
         for (key, recorded) in case["state"].as_object().unwrap() {
-            let changed = changed_results
-                .iter()
-                .find(|changed| changed[0] == name && changed[1] == *key);
-            let recorded = changed.map_or(recorded, |changed| &changed[2]);
+            let recorded = changed[&name]["state"].get(key).unwrap_or(recorded);
             // The releases drew no zones in a small cluster with a drain, so they could record none.
             let was_not_drawn = key == "zones" && recorded.as_array().is_some_and(Vec::is_empty);
             if !was_not_drawn

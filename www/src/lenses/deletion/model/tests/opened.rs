@@ -35,7 +35,8 @@ impl Opened {
     /// Does what the loader does, and shows the editor's moment.
     pub fn of_editor(editor: Editor<Setup>) -> Self {
         let (setup, budget) = (editor.document().scenario.clone(), &mut Default::default());
-        let (mut workspace, open) = run_to_completion(crate::stored::load(setup, Lang::En, budget)).unwrap();
+        let (workspace, open) = run_to_completion(crate::stored::load(setup, Lang::En, budget)).unwrap();
+        let mut workspace = *workspace;
         let mut run = workspace.forecast(&[], Cascade::Background);
         while !run.advance(64) {}
         run_to_completion(workspace.set_baseline(&run, budget));
