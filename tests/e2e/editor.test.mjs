@@ -411,3 +411,23 @@ steps:
   await button(page, "Export").click();
   await warning.waitFor();
 });
+
+test("a figure whose `at` does not happen opens in the app and in the editor, with that step marked", async (t) => {
+  const text = `zones: 3
+tree: Deployment/web replicas=3
+steps:
+  - fail: 3 of zone-a
+    say: Three nodes fail.
+  - at: workloadStuck Deployment default/web
+    say: The Pod is never replaced.
+`;
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "#/learn" });
+  const file = { name: "stuck.yaml", mimeType: "text/plain", buffer: Buffer.from(text) };
+  await page.getByLabel("Open lesson or puzzle files").setInputFiles(file);
+  await atPage(page, 0);
+  assert.match(await page.getByText("taintDuringPass: false").first().textContent(), /to the file\.$/);
+  await openInEditor(page, file.name, text);
+  const marked = cards(page).filter({ hasText: "Check" });
+  await marked.waitFor();
+  assert.match(await marked.innerText(), /never replaced/);
+});

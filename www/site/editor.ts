@@ -12,6 +12,7 @@ import { type FigureEvent, writeFigure } from "./editor/from-workbench.js";
 import { Gallery } from "./editor/gallery.js";
 import { hasTreeOrSteps, readFile } from "./editor/lesson-file.js";
 import { Outline, type Simulate } from "./editor/outline.js";
+import { failedStep } from "./editor/read-lesson.js";
 import { toYaml } from "./editor/yaml-style.js";
 import type { Entry } from "./library.js";
 import { language } from "./preferences.js";
@@ -83,7 +84,12 @@ export function openLesson(host: EditorHost, name: string, given: string, origin
   connect(host);
   const simulate = simulator(host, name);
   // The simulator checks the text and its limits before the YAML library reads it.
-  simulate(given).free();
+  try {
+    simulate(given).free();
+  } catch (error) {
+    // The editor marks a step that fails.
+    if (Number.isNaN(failedStep(error))) throw error;
+  }
   // With steps, a scenario would be published as it is.
   const source = origin === "public" ? given : (host.module.publishSource(given, false) ?? "");
   const json = parseJson(source);

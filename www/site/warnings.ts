@@ -5,6 +5,9 @@ import { language } from "./preferences.js";
 
 type Problem = { message: string; line?: number };
 
+/** The indented list that ends a message about an `at`, with the line that introduces it. It is for the CLI. */
+const EVENT_LIST = /\n.*(\n {2}.*)+$/;
+
 /** A failed `at` or `expect` is only a warning here, because the lesson can still be played. */
 export function warningsOf(figure: InstanceType<Module["FigureHandle"]>): string[] {
   let problems: Problem[];
@@ -15,5 +18,8 @@ export function warningsOf(figure: InstanceType<Module["FigureHandle"]>): string
     problems = (error as { cause: { problems: Problem[] } }).cause.problems;
   }
   problems.push(...JSON.parse(figure.notes()));
-  return problems.map(({ message, line }) => (line ? messages.site_at_line(language(), { line, message }) : message));
+  return problems.map(({ message: whole, line }) => {
+    const message = whole.replace(EVENT_LIST, "");
+    return line ? messages.site_at_line(language(), { line, message }) : message;
+  });
 }

@@ -1,3 +1,5 @@
+//! Computes the label `pod-template-hash` of a template (upstream: `ComputeHash`).
+
 use super::dump::{DumpOptions, dump};
 use super::fnv32::Fnv1a;
 use super::prepare::{Form, PreparedTemplate, prepare};

@@ -27,6 +27,8 @@ pub enum WarningKind {
     ArchiveEndMissing,
     /// The output of `kubectl cluster-info dump` ends in the middle of a container's log.
     LogsEndMissing,
+    /// A scenario without a version line is read as `v1`, in which only some controllers run.
+    ImpliedControllers,
     /// Watch events were replayed.
     WatchEvents,
     /// The API server would refuse an object.
@@ -105,6 +107,7 @@ impl WarningKind {
             Self::ListMayBeTruncated => tr!(lang, error_list_truncated).to_owned(),
             Self::ArchiveEndMissing => tr!(lang, note_archive_end_missing).to_owned(),
             Self::LogsEndMissing => tr!(lang, note_logs_end_missing).to_owned(),
+            Self::ImpliedControllers => tr!(lang, note_implied_controllers).to_owned(),
             Self::WatchEvents => tr!(lang, note_watch_events).to_owned(),
             Self::ObjectRefused { object, cause } => {
                 tr!(lang, note_object_refused, object = object, cause = cause)

@@ -12,8 +12,9 @@ use super::schema::ScenarioField;
 use super::tree::{self, TreeLines};
 use super::value::{has_section, with_position};
 use super::{Loader, Scenario, Start, pod_names, v1};
+use crate::dump::Note;
 use crate::dump::are_manifests;
-use crate::error::{Expected, LoadError, Place, Problem};
+use crate::error::{Expected, LoadError, Place, Problem, Warning, WarningKind};
 use crate::input::{Context, MapReader, ReadError, Seed, Source, Token, source_error};
 use crate::limits::{Limit, Limits};
 use crate::versions::version_choice::VersionChoice;
@@ -34,6 +35,8 @@ pub struct ParsedScenario<'s> {
     /// The objects that follow those in `fields`.
     packed: Vec<PackedObject>,
     tree_lines: TreeLines,
+    /// Whether the file lacks a version line, and the migration has limited its controllers.
+    has_implied_controllers: bool,
 }
 
 /// The fields of a scenario as `v2`, with the objects of its `tree`, and with its assumptions unless it has `files`.
@@ -91,7 +94,14 @@ impl<'s> ParsedScenario<'s> {
             let (file, names) = ScenarioFile::read(self.source, self.limits, fields, &self.packed)?;
             file.load(names, self.source, loader, self.limits, version)
         });
-        scenario.map_err(|error| self.locate(error))
+        let mut scenario = scenario.map_err(|error| self.locate(error))?;
+        if self.has_implied_controllers {
+            scenario.notes.push(Note::Warning(Warning {
+                place: Place::of_document(self.source.name),
+                kind: WarningKind::ImpliedControllers,
+            }));
+        }
+        Ok(scenario)
     }
 
     fn parse_up_to(max_unpacked: usize, source: Source<'s>, limits: Limits) -> Result<Self, LoadError> {
@@ -126,11 +136,14 @@ impl<'s> ParsedScenario<'s> {
             fields: fields.into(),
             packed,
             tree_lines: TreeLines::default(),
+            has_implied_controllers: false,
         };
         if let Some((field, problem)) = v1::invalid_field(&parsed.fields) {
             return Err(parsed.locate(field_error(source, field, problem)));
         }
+        let states_neither = parsed.fields["kubeloupe"].is_null() && parsed.fields["controllers"].is_null();
         v1::migrate(&mut parsed.fields);
+        parsed.has_implied_controllers = states_neither && !parsed.fields["controllers"].is_null();
         Ok(parsed)
     }
 

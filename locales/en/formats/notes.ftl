@@ -20,6 +20,7 @@ note_duplicate_keys_more =
         [one] { $count } more file has repeated keys.
        *[other] { $count } more files have repeated keys.
     }
+note_implied_controllers = This file has no version line, but it has `snapshot`, `authored` or `resume`. It is therefore read as `v1`, in which only the garbage collector, the namespace controller and the kubelets run. To run all controllers, add `kubeloupe: v2`.
 note_watch_events = watch events were replayed. Each object has its last state, and deleted objects are omitted.
 note_from_graph =
     { $count ->

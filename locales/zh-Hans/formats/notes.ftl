@@ -14,6 +14,7 @@ note_cluster_scoped = 集群作用域
 note_version_assumed = { $version } { $kind } 不是此 Kubernetes 版本的内置类型，假定 API 服务器提供它。
 note_duplicate_key = 键 `{ $key }` 重复。与 kubectl 一样，重复的键以最后一个值为准。
 note_duplicate_keys_more = 另有 { $count } 个文件含有重复的键。
+note_implied_controllers = 这个文件没有版本行，但含有 `snapshot`、`authored` 或 `resume`，因此按 `v1` 读取，只运行垃圾收集器、命名空间控制器和 kubelet。要运行所有控制器，请添加 `kubeloupe: v2`。
 note_watch_events = 已重放 watch 事件。每个对象取其最后的状态，已删除的对象不计入。
 note_from_graph = { $place }：从垃圾收集器的图中读取了 { $count } 个对象。该图不含 finalizer、标签、宽限期、blockOwnerDeletion（假定为 false），也不含既无属主又无依赖对象的对象。已跳过 { $unobserved } 个垃圾收集器尚未观察到的属主。
 note_doubtful_edges = 指向缺失属主的 { $count } 个引用可能有误，因为该图可能混淆该属主与其依赖对象。

@@ -237,3 +237,27 @@ fn frozen_scenarios_keep_their_objects_actions_and_expectations() {
         );
     }
 }
+
+#[test]
+fn a_note_says_when_a_missing_version_line_limits_the_controllers() {
+    let has_note = |text: &str| {
+        run(text)
+            .notes
+            .iter()
+            .any(|note| note.contains("add `kubeloupe: v2`"))
+    };
+    assert!(has_note("snapshot: true"));
+    for text in [
+        "kubeloupe: v1\nsnapshot: true",
+        "kubeloupe: v2\nsnapshot: true",
+        "authored: true",
+        "{}",
+    ] {
+        assert!(!has_note(text), "{text}");
+    }
+}
+
+#[test]
+fn a_v1_file_keeps_the_start_that_it_states() {
+    assert!(read("kubeloupe: v1\nstart: applied").cluster.is_applied());
+}

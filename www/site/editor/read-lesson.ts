@@ -15,6 +15,9 @@ export const problemOf = (error: unknown): Problem | undefined =>
 /** The index in a path such as `lesson.steps[2].at`. */
 const stepIn = (path = "") => Number(/^(?:lesson\.)?steps\[(\d+)\]/.exec(path)?.[1] ?? Number.NaN);
 
+/** The index of the step that an error is about, or NaN. */
+export const failedStep = (error: unknown): number => (isCrash(error) ? Number.NaN : stepIn(problemOf(error)?.message));
+
 /**
  * In the result, each picture has a step of its own, which names its moment. `known` is the simulation of `source`, if the
  * caller has it. Throws an error for people.
@@ -74,7 +77,7 @@ function simulateAround(source: string, simulate: Simulate): Pick<Lesson, "outli
     try {
       return { outline: simulate(text), errors };
     } catch (error) {
-      const step = isCrash(error) ? Number.NaN : stepIn(problemOf(error)?.message);
+      const step = failedStep(error);
       const count = attempts.get(step) ?? 0;
       if (Number.isNaN(step) || count === 2) throw errors.get(step) ?? error;
       attempts.set(step, count + 1);

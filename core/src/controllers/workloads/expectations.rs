@@ -1,3 +1,5 @@
+//! The expectations of the ReplicaSet controller: the creations and deletions that it waits to see before it acts again.
+
 use crate::model::{ControlleeExpectations, Digester, ExpectationsCheck, PodKey};
 use crate::object::{Name, Names, Time};
 use alloc::collections::{BTreeMap, BTreeSet};

@@ -157,13 +157,11 @@ impl NodeStep {
 
 impl NodeHistory {
     /// Gives each change of a zone's state the caption of its step, which knows the earlier rate. An action's event gets
-    /// the cause of its step, which can name the workloads that it harms.
+    /// the cause of its step, which can name the workloads that it harms, and so does a taint that wins a race.
     pub(crate) fn narrate(&self, steps: &[NodeStep], events: &mut [KeyEvent]) {
-        let steps = Vec::from_iter(
-            steps
-                .iter()
-                .filter(|step| step.kind == Kind::Rate || !step.order.is_effect()),
-        );
+        let steps = Vec::from_iter(steps.iter().filter(|step| {
+            matches!(step.kind, Kind::Rate | Kind::TaintedBeforeStop) || !step.order.is_effect()
+        }));
         for event in events {
             let time = event.time;
             let mut simultaneous = steps.iter().filter(|step| has_just_happened(time, step.time));
@@ -175,6 +173,14 @@ impl NodeHistory {
                     Some(step) => sentences(&[step], |_| true, lang).concat(),
                     None => tr!(lang, node_step_sentence, title = &titles[lang as usize]),
                 });
+            } else if event.name == "tainted" {
+                let is_own =
+                    |node: usize| event.subject.strip_prefix("Node ") == Some(&self.roster.nodes[node].name);
+                if let Some(step) = simultaneous
+                    .find(|step| step.kind == Kind::TaintedBeforeStop && step.node.is_some_and(is_own))
+                {
+                    event.extend_caption(|lang| step.cause(lang).to_owned());
+                }
             } else if ["nodeDown", "request"].contains(&event.name)
                 && let Some(step) =
                     simultaneous.rfind(|step| !step.order.is_effect() && step.position <= event.position)

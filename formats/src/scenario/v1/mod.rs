@@ -65,7 +65,11 @@ fn is_v1(file: &Value) -> bool {
 fn write_start(file: &mut Value) {
     let is_snapshot = file["snapshot"] == true;
     let is_figure = file.get("tree").is_some() || file.get("steps").is_some();
-    let is_applied = !is_snapshot && file["authored"].as_bool().unwrap_or(is_figure);
+    let is_authored = file["authored"].as_bool().unwrap_or(is_figure);
+    let is_applied = !is_snapshot
+        && file["start"]
+            .as_str()
+            .map_or(is_authored, |start| start == "applied");
     let Some(fields) = file.as_object_mut() else {
         return;
     };
@@ -74,7 +78,7 @@ fn write_start(file: &mut Value) {
         fields.entry("controllers").or_insert(json!(DEFAULT_CONTROLLERS));
     }
     if !is_applied && !is_snapshot {
-        fields.insert("start".into(), "listed".into());
+        fields.entry("start").or_insert("listed".into());
     }
 }
 
