@@ -8,7 +8,7 @@ use super::run_log::RunLog;
 use super::{Forecast, ForecastQuery, ObjectOutcome};
 use crate::analyse::limits::ReadinessChange;
 use crate::controllers::eviction::DrainEnd;
-use crate::model::{Cluster, Command, DeleteOptions, DrainOptions, Request, Target, Verb};
+use crate::model::{Agent, Cluster, Command, DeleteOptions, DrainOptions, Request, Target, Verb};
 use crate::object::{Duration, Name, Object, ObjectKey, Time};
 use crate::sim::{Action, Effect, Effects, Fault, Schedule, World};
 use crate::slices::{SLICE_STEPS, WorkBudget, run_to_completion};
@@ -346,13 +346,16 @@ impl ForecastRun {
         Self::from_world(world, self.query.clone(), self.assumed_uids.clone(), self.limits)
     }
 
-    fn take_step(&mut self) {
+    /// Returns the work that the step has cost beyond the usual, in steps. Scheduling a pod reads every node.
+    fn take_step(&mut self) -> u64 {
         let elapsed = self.world.now() - self.requested_at.unwrap_or(self.started_at);
         if self.steps >= self.limits.steps || elapsed > self.limits.until - Time::START {
             self.end = Some(RunEnd::Stopped);
-            return;
+            return 0;
         }
-        match self.world.next(Schedule::Fair) {
+        let next = self.world.next(Schedule::Fair);
+        let starts_pod = matches!(next, Some(Action::Wake(Agent::PodStart(_))));
+        match next {
             None => self.end = Some(RunEnd::Quiescent),
             Some(action) => {
                 // If only ineffective retries would run before the next timer, skip ahead to that timer.
@@ -367,18 +370,17 @@ impl ForecastRun {
                 self.world.gc_mut().set_skips_no_ops(false);
             }
         }
+        u64::from(starts_pod) * self.world.node_count() as u64 / 8
     }
 
     /// Takes up to `steps` steps. Returns whether the run is over.
-    pub fn advance(&mut self, steps: u64) -> bool {
-        for _ in 0..steps {
-            if self.end.is_some() {
-                return true;
-            }
+    pub fn advance(&mut self, mut steps: u64) -> bool {
+        while steps > 0 && self.end.is_none() {
+            steps -= 1;
             if self.requested_at.is_none() && self.world.is_settled() {
                 self.send_deletes();
             } else if !self.start_next_drain() {
-                self.take_step();
+                steps = steps.saturating_sub(self.take_step());
             }
         }
         self.end.is_some()

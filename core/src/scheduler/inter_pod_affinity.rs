@@ -73,7 +73,10 @@ impl InterPodAffinity {
             attracts_itself: is_attracted_by(pod),
             ..Self::default()
         };
-        for node in nodes {
+        for node in nodes
+            .iter()
+            .filter(|node| node.has_affinity || !rules.affinity.is_null())
+        {
             for (other, other_rules) in &node.pods {
                 if !required.is_empty() && is_attracted_by(other) {
                     let domains = state

@@ -1,7 +1,7 @@
 //! The default profile of kube-scheduler. Upstream paths are relative to `pkg/scheduler/framework/plugins`.
 //!
-//! A [`Cycle`] filters and scores the nodes for one pod. Most rules need the pod's whole manifest. Without one, only the
-//! filters of [`Demand`] apply, and nodes are taken in turn.
+//! A [`Cycle`] filters and scores the nodes for one pod. A forecast uses [`Demand`] to check whether another choice among
+//! equal nodes could have changed its result.
 
 mod cycle;
 mod demand;

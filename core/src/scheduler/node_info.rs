@@ -6,6 +6,7 @@ use crate::controllers::reconcile::resources::Amounts;
 use crate::controllers::reconcile::{
     ReconcileContext, json_array, json_str, pods, resources, values_at_path,
 };
+use crate::controllers::workloads::controller_of;
 use crate::object::{Name, Object, merge_fields};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -71,6 +72,7 @@ impl PodRules {
             );
         }
         PodRules {
+            namespace: pod.meta.namespace,
             affinity,
             spread_constraints: spec["topologySpreadConstraints"].clone(),
             host_ports: HostPort::all_in(spec),
@@ -78,11 +80,27 @@ impl PodRules {
             non_zero_requests: resources::non_zero_requests(cx, spec),
         }
     }
+
+    /// Like [`Self::of`], but reads only once what the replicas in a dump have in common.
+    fn shared(cx: &mut ReconcileContext<'_>, pod: &Object) -> Arc<Self> {
+        let is_plain = cx.is_from_snapshot(pod) && cx.stored_manifest(pod).is_none();
+        let Some(owner) = controller_of(pod).filter(|_| is_plain) else {
+            return Arc::new(Self::of(cx, pod));
+        };
+        let key = (cx.fields_json(pod), owner.uid);
+        let known = cx.node_infos.shared_rules.get(&key);
+        if let Some(rules) = known.filter(|rules| rules.namespace == pod.meta.namespace) {
+            return rules.clone();
+        }
+        let rules = Arc::new(Self::of(cx, pod));
+        cx.node_infos.shared_rules.insert(key, rules.clone());
+        rules
+    }
 }
 
 impl NodeInfo {
     pub(super) fn of(cx: &mut ReconcileContext<'_>, node: &Object) -> Arc<Self> {
-        let earlier = match cx.node_infos.0.get(&node.meta.name) {
+        let earlier = match cx.node_infos.nodes.get(&node.meta.name) {
             Some((info, true)) => return info.clone(),
             earlier => earlier.map(|(info, _)| info.clone()),
         };
@@ -92,6 +110,7 @@ impl NodeInfo {
             requested: Amounts::default(),
             non_zero_requested: Amounts::default(),
             pods: Vec::new(),
+            has_affinity: false,
         };
         for pod in pods::on_node(cx, node)
             .into_iter()
@@ -102,14 +121,15 @@ impl NodeInfo {
                 .iter()
                 .flat_map(|info| &info.pods)
                 .find(|(other, _)| other.meta.uid == pod.meta.uid);
-            let rules = known.map_or_else(|| Arc::new(PodRules::of(cx, pod)), |(_, rules)| rules.clone());
+            let rules = known.map_or_else(|| PodRules::shared(cx, pod), |(_, rules)| rules.clone());
             info.requested.merge(&rules.requests, i64::saturating_add);
             info.non_zero_requested
                 .merge(&rules.non_zero_requests.0, i64::saturating_add);
+            info.has_affinity |= !rules.affinity.is_null();
             info.pods.push((cx.shared(pod), rules));
         }
         let info = Arc::new(info);
-        cx.node_infos.0.insert(node.meta.name, (info.clone(), true));
+        cx.node_infos.nodes.insert(node.meta.name, (info.clone(), true));
         info
     }
 

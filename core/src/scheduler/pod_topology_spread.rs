@@ -67,7 +67,6 @@ impl PodTopologySpread {
         let constraints = specs.iter().zip(&keys).map(|((spec, selectors), &key)| {
             let is_selected = |other: &Object| {
                 !selectors.is_empty()
-                    && other.meta.namespace == pod.meta.namespace
                     && !other.meta.is_deleting()
                     && selectors
                         .iter()
@@ -83,8 +82,12 @@ impl PodTopologySpread {
                     && (ignores_affinity || inclusion.matches_affinity)
                     && (ignores_taints || inclusion.tolerates_taints)
                 {
+                    let neighbours = node
+                        .pods
+                        .iter()
+                        .filter(|(_, other)| other.namespace == rules.namespace);
                     *counts.entry(node.label(key).unwrap_or_default()).or_default() +=
-                        node.pods.iter().filter(|(other, _)| is_selected(other)).count();
+                        neighbours.filter(|(other, _)| is_selected(other)).count();
                 }
             }
             let minimum = counts

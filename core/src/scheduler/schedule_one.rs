@@ -44,6 +44,10 @@ impl Scheduler {
         }
     }
 
+    pub(crate) fn node_count(&self) -> usize {
+        self.nodes.len()
+    }
+
     pub(crate) fn cursor(&self) -> u64 {
         self.cursor
     }

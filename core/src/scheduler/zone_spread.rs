@@ -215,6 +215,7 @@ fn count_refusing_zones(
             requested: Default::default(),
             non_zero_requested: Default::default(),
             pods: pods.iter().map(|pod| (cx.shared(pod), rules.clone())).collect(),
+            has_affinity: true,
         })
     };
     let empty = Vec::from_iter(nodes.iter().map(|node| with_pods(cx, node, &[])));

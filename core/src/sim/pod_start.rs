@@ -19,6 +19,11 @@ use serde_json::Value;
 
 #[doc(hidden)]
 impl World {
+    /// The number of Nodes that the scheduler chooses from.
+    pub(crate) fn node_count(&self) -> usize {
+        self.controllers.agents.scheduler.node_count()
+    }
+
     /// Finds a node if the agent starts a pod that has none. The error is what the pod must wait for.
     pub(super) fn place(&mut self, agent: Agent) -> Result<Option<Name>, Awaited> {
         let Agent::PodStart(key) = agent else {

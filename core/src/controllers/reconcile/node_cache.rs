@@ -7,14 +7,18 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::Value;
 
-/// The state of each node that the scheduler has read, and whether that is still current.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct NodeInfos(pub Map<Name, (Arc<NodeInfo>, bool)>);
+pub(crate) struct NodeInfos {
+    /// The state of each node that the scheduler has read, and whether that is still current.
+    pub nodes: Map<Name, (Arc<NodeInfo>, bool)>,
+    /// The rules that a dump's pods share, by their interned fields and the UID of their controller.
+    pub shared_rules: Map<(Name, Name), Arc<PodRules>>,
+}
 
 impl NodeInfos {
     /// Call this when a Node or one of its pods changes.
     pub(crate) fn invalidate(&mut self, node: Name) {
-        if let Some((_, is_current)) = self.0.get_mut(&node) {
+        if let Some((_, is_current)) = self.nodes.get_mut(&node) {
             *is_current = false;
         }
     }
@@ -30,11 +34,15 @@ pub(crate) struct NodeInfo {
     pub non_zero_requested: Amounts,
     /// The pods that have not finished, including terminating ones.
     pub pods: Vec<(Arc<Object>, Arc<PodRules>)>,
+    /// Whether one of `pods` has affinity rules (upstream: `PodsWithAffinity`).
+    pub has_affinity: bool,
 }
 
 /// The parts of a pod's spec that concern other pods.
 #[derive(Debug)]
 pub(crate) struct PodRules {
+    /// A copy of the pod's namespace, so that a search of all nodes need not read the pods of other namespaces.
+    pub namespace: Name,
     pub affinity: Value,
     pub spread_constraints: Value,
     pub host_ports: Vec<HostPort>,
