@@ -18,8 +18,8 @@ steps:
   - at: 70s
     assert: [{ happens: zoneState zone-c (PartialDisruption) }]
     say:
-      en: In a small zone with at least 55% of its nodes down, tainting stops.
-      zh: 在一个至少 55% 的节点故障的小型可用区中，添加污点会停止。
+      en: In a small zone with at least 55% of its nodes down, tainting stops. One node usually gets through first.
+      zh: 在一个至少 55% 的节点故障的小型可用区中，添加污点会停止。通常会有一个节点抢先通过。
   - at: 2m
     assert: [{ happens: tainted Node zone-b-*, times: 4 }]
     say:

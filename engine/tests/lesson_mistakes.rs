@@ -25,7 +25,10 @@ fn the_error_for_a_missing_event_names_its_possible_causes() {
         job_example.replace("ownerReferences", "ownerReference"),
         database_example.replace("{ db.acme.io/backup:", "{ db.acme.io/bakup:"),
         database_example
-            .replace("controllers: [\"*\"]\n", "")
+            .replace(
+                "title: Deleting a Database",
+                "controllers: [garbagecollector, namespace, kubelet]",
+            )
             .replace("at: removed StatefulSet", "at: removed Pod"),
         job_example.replace("at: removed Pod shop/report-a", "at: removed Secret shop/token"),
     ];
@@ -38,7 +41,7 @@ fn the_error_for_a_missing_event_names_its_possible_causes() {
         Possible cause: a.yaml:12: actions[0].delete.name: `Job shop/repor` never exists, so the API server refuses this action with 404. Did you mean `Job shop/report`?
         Possible cause: a.yaml:9: objects[2].metadata.ownerReference: `ownerReference` is not a field of `metadata`, and is ignored. Did you mean `ownerReferences`?
         Possible cause: a.yaml:5: finalizers: No object has the finalizer `db.acme.io/bakup`. Did you mean `db.acme.io/backup`?
-        Possible cause: a.yaml:1: controllers: StatefulSet prod/orders creates no Pods, because the controller statefulset is switched off. To run it, add it to the setting "controllers".
+        Possible cause: a.yaml:2: controllers: StatefulSet prod/orders creates no Pods, because the controller statefulset is switched off. To run it, add it to the setting "controllers".
     "#]].assert_eq(&causes.join("\n"));
 }
 

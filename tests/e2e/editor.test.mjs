@@ -371,8 +371,8 @@ test("a lesson's menu opens a copy, in which one language changes", async (t) =>
   await t.test("and a file that is no lesson is refused", async () => {
     await openInEditor(page, "broker.yaml", BROKER);
     await page.locator(".problem", { hasText: "broker.yaml is not a lesson or frame file." }).waitFor();
-    await openInEditor(page, "broken.yaml", `${BROKER}lesson: { steps: [{ at: gone, say: A }] }`);
-    await page.locator(".problem", { hasText: /broken\.yaml.*27.*unknown event/ }).waitFor();
+    await openInEditor(page, "broken.yaml", `${BROKER}lesson: { view: gone, steps: [{ say: A }] }`);
+    await page.locator(".problem", { hasText: /broken\.yaml.*27.*`gone`/ }).waitFor();
   });
 });
 
