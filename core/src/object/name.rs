@@ -3,7 +3,7 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
-use core::hash::{BuildHasher, Hasher};
+use core::hash::{BuildHasher, Hash, Hasher};
 use core::ops::Range;
 use fnv::FnvHasher;
 use hashbrown::HashTable;
@@ -13,8 +13,17 @@ use rustc_hash::FxBuildHasher;
 ///
 /// Names are ordered by when they were interned. That order must not reach a result, because a scenario's actions are
 /// interned before it runs. Use [`Names::compare`] for lexical order.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct Name(u32);
+
+impl Hash for Name {
+    /// In 32-bit WebAssembly, the hasher takes the lowest bits into a large table's index unmixed. They hardly vary
+    /// among the names of one kind, because each object of a dump interns the same number of names.
+    #[inline]
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        state.write_u32(self.0 ^ (self.0 >> 5));
+    }
+}
 
 impl Name {
     /// Returns the name's index. Indexes are dense and start at 0, so they can index a vector.
