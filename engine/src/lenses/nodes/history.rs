@@ -142,7 +142,7 @@ pub struct PodHistory {
     pub is_elsewhere: bool,
     /// When and why it was evicted or deleted.
     pub end: Option<(Time, PodChange)>,
-    /// See [`PodChange::observed_causes`].
+    /// What its controller saw before it deleted the Pod, in each language.
     pub end_causes: Option<[String; 2]>,
     /// The positions at which a container restarted.
     pub restarts: Vec<usize>,
