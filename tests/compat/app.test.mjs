@@ -303,8 +303,9 @@ for (const release of ["83ed94b2", "5a8a844f"]) {
   ]);
   for (const [name, { hash, lens, position }] of sample(Object.fromEntries(cases))) {
     test(`${release}: a link finds the Pods of its actions: ${name}`, once(`Pods ${lens}`), async () => {
+      const { time } = CHANGED[`${release}/pod-actions.json: ${name}`]?.state.position ?? position;
       await visit(page, { hash });
-      await page.locator(`.${lens}-lens .dock[data-complete="true"][data-time="${position.time}"]`).waitFor();
+      await page.locator(`.${lens}-lens .dock[data-complete="true"][data-time="${time}"]`).waitFor();
       assert.equal(await page.locator(".skipped-action").count(), 0);
     });
   }
