@@ -21,7 +21,7 @@ const AWKWARD_NAMES = [
 /** Returns the folder of `go` and `gofmt`. */
 export async function findGo(): Promise<string> {
   const root = await run("go", ["env", "GOROOT"]).catch(() => {
-    throw new Error("The puzzles suite needs Go 1.24 or newer on the PATH.");
+    throw new Error("The puzzles suite needs Go 1.27 or newer on the PATH.");
   });
   return join(root.trim(), "bin");
 }
