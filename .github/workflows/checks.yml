@@ -19,7 +19,7 @@ concurrency:
 permissions: {}
 
 env:
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
   CARGO_INCREMENTAL: "0"
   CARGO_PROFILE_DEV_DEBUG: "false"
 
@@ -28,11 +28,6 @@ jobs:
     # The push has already checked a pull request from a branch of this repository.
     if: github.event_name != 'pull_request' || github.event.pull_request.head.repo.full_name != github.repository
     runs-on: ubuntu-24.04
-    strategy:
-      fail-fast: false
-      matrix:
-        # The oldest version that the package supports, and a current one.
-        node: ["20", "24"]
     timeout-minutes: ${{ inputs.release && 180 || 90 }}
     permissions:
       contents: read
@@ -45,10 +40,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
-          python-version: "3.11"
+          python-version: "3.15"
       - uses: ./.github/actions/setup
-        with:
-          node-version: ${{ matrix.node }}
       - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
       - if: ${{ !inputs.release }}
         run: bash .ci/run

@@ -8,7 +8,7 @@ on:
 permissions: {}
 
 env:
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
   CARGO_INCREMENTAL: "0"
   CARGO_PROFILE_DEV_DEBUG: "false"
   TAG: ${{ github.ref_name }}
@@ -64,8 +64,7 @@ jobs:
           name: release
       - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
         with:
-          # Trusted publishing needs Node 22.14 and npm 11.5.1 or later. Node 22 includes an older npm.
-          node-version: "24"
+          node-version: "26"
       - name: Publish to npm
         # The first version is published by hand, because npm accepts a trusted publisher only for an existing package.
         run: |

@@ -11,47 +11,10 @@ use crate::{
     workspace::Workspace,
 };
 
-/// The versions of Node that a task works with.
-struct NodeRequirement {
-    /// Takes the major and minor version.
-    accepts: fn((u32, u32)) -> bool,
-    reason: &'static str,
-}
-
-/// The `engines` of the npm package. An installation from git builds the package, so a build must not require more.
-const PACKAGE_NODE: NodeRequirement = NodeRequirement {
-    accepts: |version| version >= (20, 16),
-    reason: "kubeloupe needs 20.16 or later",
-};
-
-/// The `engines` of the locked Vite, which are the narrowest among the package's development dependencies.
-const TEST_NODE: NodeRequirement = NodeRequirement {
-    accepts: |version| matches!(version, (20, 19..) | (22, 12..) | (23.., _)),
-    reason: "the tests use Vite, which needs 20.19 or a later 20.x, or 22.12 or later",
-};
+/// The major version in the `engines` of the npm package.
+const MIN_NODE: u32 = 26;
 
 const NODE_REMEDY: &str = "Install the current LTS release of Node with npm, for example from nodejs.org, and put it first on the PATH";
-
-impl NodeRequirement {
-    fn find(&self) -> TaskResult<PathBuf> {
-        let node = tools::find_on_path("node")
-            .ok_or_else(|| format!("there is no node on the PATH. {NODE_REMEDY}"))?;
-        find_npm()?;
-        self.check(process::read_stdout(Command::new(&node).arg("--version"))?.trim())?;
-        Ok(node)
-    }
-
-    /// `version` is the output of `node --version`.
-    fn check(&self, version: &str) -> TaskResult {
-        if parse_version(version).is_some_and(self.accepts) {
-            return Ok(());
-        }
-        Err(format!(
-            "node is version {version}, but {}. {NODE_REMEDY}",
-            self.reason
-        ))
-    }
-}
 
 /// Build steps that are written in TypeScript.
 pub(crate) const TOOLS_FOLDER: &str = "web/npm/tools";
@@ -61,14 +24,24 @@ const INSTALLED_LOCK_FILE: &str = "node_modules/.kubeloupe-installed.json";
 /// The same for an installation of only the bundler.
 const BUNDLER_LOCK_FILE: &str = "node_modules/.kubeloupe-bundler.json";
 
-/// Finds Node and checks its version.
+/// Finds Node and checks its version. npm only warns about `engines`, so a task would otherwise fail after the build.
 pub(crate) fn find_node() -> TaskResult<PathBuf> {
-    PACKAGE_NODE.find()
+    let node =
+        tools::find_on_path("node").ok_or_else(|| format!("there is no node on the PATH. {NODE_REMEDY}"))?;
+    find_npm()?;
+    check_node(process::read_stdout(Command::new(&node).arg("--version"))?.trim())?;
+    Ok(node)
 }
 
-/// Checks that Node can run the tests. npm only warns about `engines`, so a test would otherwise fail after the build.
-pub(crate) fn check_node_for_tests() -> TaskResult {
-    TEST_NODE.find().map(drop)
+/// `version` is the output of `node --version`.
+fn check_node(version: &str) -> TaskResult {
+    let major = version.trim_start_matches('v').split('.').next();
+    if major.and_then(|major| major.parse().ok()) >= Some(MIN_NODE) {
+        return Ok(());
+    }
+    Err(format!(
+        "node is version {version}, but kubeloupe needs {MIN_NODE} or later. {NODE_REMEDY}"
+    ))
 }
 
 pub(crate) fn find_npm() -> TaskResult<PathBuf> {
@@ -172,54 +145,24 @@ pub(crate) fn bin_path(package: &Path, name: &str) -> PathBuf {
     package.join("node_modules/.bin").join(name)
 }
 
-fn parse_version(version: &str) -> Option<(u32, u32)> {
-    let mut numbers = version.strip_prefix('v')?.split('.');
-    Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::files;
 
     #[test]
-    fn tests_need_a_later_node_than_the_package() {
-        for (version, runs_package, runs_tests) in [
-            ("v18.20.8", false, false),
-            ("v20.15.1", false, false),
-            ("v20.16.0", true, false),
-            ("v20.18.3", true, false),
-            ("v20.19.0", true, true),
-            ("v21.7.3", true, false),
-            ("v22.11.0", true, false),
-            ("v22.12.0", true, true),
-            ("v24.0.0", true, true),
-            ("unknown", false, false),
-        ] {
-            assert_eq!(PACKAGE_NODE.check(version).is_ok(), runs_package, "{version}");
-            assert_eq!(TEST_NODE.check(version).is_ok(), runs_tests, "{version}");
-        }
-    }
-
-    #[test]
-    fn node_error_gives_the_cause_and_the_remedy() {
-        let message = TEST_NODE.check("v20.16.0").unwrap_err();
-        for part in ["v20.16.0", "Vite", "20.19", "Install"] {
+    fn an_old_node_is_refused_with_the_cause_and_the_remedy() {
+        assert!(check_node("v26.0.0").is_ok() && check_node("v100.1.0").is_ok());
+        assert!(check_node("unknown").is_err());
+        let message = check_node("v25.9.0").unwrap_err();
+        for part in ["v25.9.0", "26 or later", "Install"] {
             assert!(message.contains(part), "{message}");
         }
     }
 
     #[test]
-    fn node_requirements_match_the_lock_file() {
-        let lock = files::read_text(&Workspace::find().unwrap().path("web/npm/package-lock.json")).unwrap();
-        for (package, range) in [("", ">=20.16"), ("node_modules/vite", "^20.19.0 || >=22.12.0")] {
-            let (_, entry) = lock.split_once(&format!("\"{package}\": {{")).unwrap();
-            let (_, engines) = entry.split_once(r#""node": ""#).unwrap();
-            assert_eq!(
-                engines.split('"').next(),
-                Some(range),
-                "update the requirements in this file, README.md and docs/testing.md"
-            );
-        }
+    fn the_required_node_is_that_of_the_package() {
+        let manifest = files::read_text(&Workspace::find().unwrap().path("web/npm/package.json")).unwrap();
+        assert!(manifest.contains(&format!(r#""node": ">={MIN_NODE}""#)));
     }
 }

@@ -33,7 +33,7 @@ pub(crate) const CI_CASES: [&str; 3] = ["hugo", "mdbook", "tarball"];
 
 /// Runs the named cases, or all of them.
 pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> TaskResult {
-    npm::check_node_for_tests()?;
+    npm::find_node()?;
     if let Some(unknown) = cases.iter().find(|case| !CASES.contains(case)) {
         return Err(format!(
             "unknown case `{unknown}`; the cases are {}",

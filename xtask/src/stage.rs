@@ -204,7 +204,7 @@ impl Stage {
             | Self::Published
             | Self::Recipes
             | Self::Challenges => {
-                npm::check_node_for_tests()?;
+                npm::find_node()?;
                 tools::install_rust_targets(&[WASM_TARGET])?;
                 npm::install_packages(workspace)?;
                 chromium::find_or_install_fastest(workspace).map(drop)

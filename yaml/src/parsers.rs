@@ -90,24 +90,32 @@ fn parse_with_granit(input: Input<'_>, builder: &mut Builder) -> Result<(), Pars
         })?;
         let position = position_of(&span.start);
         match event {
-            Event::Scalar(text, style, anchor, tag) => {
+            Event::Scalar {
+                value,
+                style,
+                anchor_id,
+                tag,
+                ..
+            } => {
                 let tag = tag.map(|tag| [tag.handle(), tag.suffix()].concat());
                 let scalar = Scalar {
-                    text: &input.restore_redactions(&text),
-                    is_plain: style == ScalarStyle::Plain,
+                    text: &input.restore_redactions(&value),
+                    is_plain: matches!(style, ScalarStyle::Plain { .. }),
                     tag: tag.as_deref(),
                 };
-                builder.add_scalar(position, anchor, scalar)?;
+                builder.add_scalar(position, anchor_id, scalar)?;
             }
-            Event::Alias(anchor) => builder.add_alias(position, anchor)?,
-            Event::SequenceStart(_, anchor, _) => builder.open_collection(position, anchor, false)?,
-            Event::MappingStart(_, anchor, _) => builder.open_collection(position, anchor, true)?,
-            Event::SequenceEnd | Event::MappingEnd => builder.close_collection()?,
-            Event::DocumentStart(..) if document_count > 0 => {
+            Event::Alias { anchor_id, .. } => builder.add_alias(position, anchor_id)?,
+            Event::SequenceStart { anchor_id, .. } => builder.open_collection(position, anchor_id, false)?,
+            Event::MappingStart { anchor_id, .. } => builder.open_collection(position, anchor_id, true)?,
+            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => builder.close_collection()?,
+            Event::DocumentStart { .. } if document_count > 0 => {
                 return Err(ParseError::syntax(position, MULTIPLE_DOCUMENTS_MESSAGE));
             }
-            Event::DocumentStart(..) => document_count += 1,
-            Event::StreamEnd if document_count == 0 => builder.add_scalar(position, 0, EMPTY_SCALAR)?,
+            Event::DocumentStart { .. } => document_count += 1,
+            Event::StreamEnd { .. } if document_count == 0 => {
+                builder.add_scalar(position, 0, EMPTY_SCALAR)?
+            }
             _ => {}
         }
     }

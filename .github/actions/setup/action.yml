@@ -1,17 +1,12 @@
 name: Set up
 description: Installs Node, the Rust version in RUSTUP_TOOLCHAIN, and micromamba.
 
-inputs:
-  node-version:
-    description: The major version of Node.
-    default: "24"
-
 runs:
   using: composite
   steps:
     - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
       with:
-        node-version: ${{ inputs.node-version }}
+        node-version: "26"
     - name: Install Rust
       shell: bash
       run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update --component clippy,rustfmt

@@ -216,7 +216,7 @@ impl Behaviour {
             Program::of(container)
         };
         let mut exit = match program {
-            Program::Exits { seconds, code } => Some((seconds, code)).filter(|_| seconds <= MAX_SECONDS),
+            Program::Exits { seconds, code } => (seconds <= MAX_SECONDS).then_some((seconds, code)),
             Program::RunsForever => None,
             _ if is_init => Some((0, 0)),
             _ => is_in_job.then_some((DEFAULT_SECONDS, 0)),

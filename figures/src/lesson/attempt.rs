@@ -125,7 +125,7 @@ impl Attempt {
             Some(time) => cursor.draft.world_at(time.min(story.world().now()))?,
             None => story.world().clone(),
         };
-        let known_world = Some(&world).filter(|_| challenge.commands_at.is_none());
+        let known_world = challenge.commands_at.is_none().then_some(&world);
         let goals = challenge.goals.iter();
         let goal_progress = Vec::from_iter(
             goals

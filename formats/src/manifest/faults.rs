@@ -97,7 +97,7 @@ fn undecodable_data(manifest: &Value) -> Option<FieldFault> {
         let offset = match BASE64_STANDARD.decode(&text).err()? {
             DecodeError::InvalidByte(offset, _) => offset,
             // Go ignores trailing bits.
-            DecodeError::InvalidLastSymbol(..) => return None,
+            DecodeError::InvalidLastSymbol { .. } => return None,
             _ => text.len() / 4 * 4,
         };
         Some(FieldFault {

@@ -121,7 +121,7 @@ test("a text that is too long for a JavaScript string is reported", async () => 
 });
 
 test("an internal error has a stack trace only on request", async () => {
-  // Node 24 needs JSON.parse itself while it loads node:http.
+  // Node needs JSON.parse itself while it loads node:http.
   const NODE_OPTIONS = "--import=node:http --import=data:text/javascript,JSON.parse=null";
   assertOneLine(await kubeloupe(["--version"], { env: { NODE_OPTIONS } }), /an internal error occurred \(JSON\.parse/);
   assert.match((await kubeloupe(["--version"], { env: { NODE_OPTIONS, KUBELOUPE_DEBUG: "1" } })).stderr, /^ +at /m);

@@ -81,7 +81,7 @@ test("the parser of YAML is loaded for YAML alone", async () => {
     assert.equal((await fresh.load(objects)).objects, 1);
     assert.deepEqual(asked, ["engine_bg.wasm"]);
     assert.equal((await fresh.load("apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a, namespace: b }\n")).objects, 1);
-    // Node 24 also reads the imported script through `fs.readFileSync`.
+    // Node also reads the imported script through `fs.readFileSync`.
     if (asked[1] === "yaml.js") asked.splice(1, 1);
     assert.deepEqual(asked, ["engine_bg.wasm", "yaml_bg.wasm"]);
     // Both are there now, and neither is read again.

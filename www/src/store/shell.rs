@@ -183,7 +183,7 @@ impl ShellStore {
     }
 
     pub fn toggle_sheet(&self, sheet: Sheet) {
-        self.set_sheet(Some(sheet).filter(|_| self.state().sheet != Some(sheet)));
+        self.set_sheet((self.state().sheet != Some(sheet)).then_some(sheet));
     }
 
     pub fn notify_host(&self, event: &'static str, detail: Value) {

@@ -275,7 +275,7 @@ fn sort_by_age(node_pods: &mut [&Object]) {
 
 /// The template with the revision label and the tolerations that upstream's `AddOrUpdateDaemonPodTolerations` adds.
 fn daemon_pod_template(template: &Value, hash: Option<&str>) -> Value {
-    let network_taint_key = Some("network-unavailable").filter(|_| template["spec"]["hostNetwork"] == true);
+    let network_taint_key = (template["spec"]["hostNetwork"] == true).then_some("network-unavailable");
     let no_schedule_keys = [
         "disk-pressure",
         "memory-pressure",

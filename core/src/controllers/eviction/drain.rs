@@ -231,7 +231,7 @@ impl Drain {
 
     /// When the timeout passes.
     fn deadline(&self) -> Option<Time> {
-        Some(self.started_at? + self.options.timeout).filter(|_| self.options.timeout > Duration::ZERO)
+        (self.options.timeout > Duration::ZERO).then_some(self.started_at? + self.options.timeout)
     }
 
     /// Starts the drain, or ends it.

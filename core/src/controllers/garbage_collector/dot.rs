@@ -250,13 +250,12 @@ fn write_escaped(text: &mut String, code: u32) {
     debug_assert!(result.is_ok());
 }
 
-/// Equivalent to Go's `strconv.IsPrint`. Rust's `escape_debug` escapes the same characters, and also a leading
-/// combining mark, so the character is tested after an `x`.
+/// Equivalent to Go's `strconv.IsPrint`.
 fn is_printable(character: char) -> bool {
-    let mut buffer = [b'x'; 5];
-    let length = 1 + character.encode_utf8(&mut buffer[1..]).len();
-    match core::str::from_utf8(&buffer[..length]) {
-        Ok(pair) => pair.escape_debug().eq(pair.chars()) || matches!(character, '\'' | '"' | '\\'),
-        Err(_) => false,
-    }
+    use unicode_properties::{GeneralCategoryGroup as Group, UnicodeGeneralCategory};
+    character == ' '
+        || !matches!(
+            character.general_category_group(),
+            Group::Separator | Group::Other
+        )
 }

@@ -346,7 +346,7 @@ fn create_claims(
     spec: &Value,
     ordinal: usize,
 ) -> Option<Vec<Value>> {
-    let owner = Some(set).filter(|_| spec["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete");
+    let owner = (spec["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete").then_some(set);
     let mut pod_volumes = Vec::new();
     for (key, template) in claims(cx, set, spec, ordinal) {
         if cx.is_missing_for(key, set) {
@@ -442,7 +442,7 @@ fn update_claim_owners(
     let owner = if condemned && policy["whenScaled"] == "Delete" {
         pod
     } else {
-        Some(set).filter(|_| policy["whenDeleted"] == "Delete")
+        (policy["whenDeleted"] == "Delete").then_some(set)
     };
     for (key, _) in claims(cx, set, spec, ordinal) {
         let Some(claim) = cx.get_active(key) else { continue };

@@ -161,7 +161,7 @@ impl<'s, 'a> Execution<'s, 'a> {
             (None, ..) => Some(()),
             (_, Pace::Stopped, _) => rehearsal.send(),
             (Some(pause), ..) if waits || !pause.has_changed || next.starts_with("sleep") => {
-                self.pause = Some(pause).filter(|_| waits && pause.has_changed);
+                self.pause = (waits && pause.has_changed).then_some(pause);
                 rehearsal.advance_to(pause.end)
             }
             (Some(pause), Pace::UntilQuiet, Separator::Line) => rehearsal

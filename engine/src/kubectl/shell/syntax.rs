@@ -5,17 +5,17 @@
 
 use super::prompts::{self, Prompts};
 use super::punctuation::with_plain_punctuation;
-use super::words::{Word, options};
+use super::words::{MAX_PARENTHESES, Word, options};
 use crate::kubectl::args::{Args, Verb};
 use crate::kubectl::programs;
-use brush_parser::{Token, uncached_tokenize_str, unquote_str};
+use brush_parser::{Token, TokenizerError, uncached_tokenize_str, unquote_str};
 use kubeloupe_formats::text::Lang;
 use std::mem::take;
 
 pub(in crate::kubectl) const MAX_LINE_BYTES: usize = 10_000;
 /// The text becomes scenario actions, which must fit in a link.
 pub(in crate::kubectl) const MAX_TEXT_BYTES: usize = 65_536;
-/// The most commands in a block. It also bounds the nesting of expansions, for which the tokenizer recurses.
+/// The most commands in a block.
 pub(super) const MAX_COMMANDS: usize = 100;
 /// Takes the place of the second character of `<<` for the tokenizer.
 const DOCUMENT_MARK: char = '\u{1}';
@@ -332,8 +332,12 @@ impl<'a> Parser<'a> {
                 return Err(Refusal::Syntax(DOCUMENT_MARK.into()));
             }
             let marked = source.replace("<<", &format!("<{DOCUMENT_MARK}"));
-            if let Ok(tokens) = uncached_tokenize_str(&marked, &options().tokenizer_options()) {
-                return Ok((source, tokens));
+            match uncached_tokenize_str(&marked, &options().tokenizer_options()) {
+                Ok(tokens) => return Ok((source, tokens)),
+                Err(TokenizerError::ExpansionNestingTooDeep) => {
+                    return Err(Refusal::Parentheses(MAX_PARENTHESES));
+                }
+                Err(_) => {}
             }
             // Only these characters can complete an open quote or expansion.
             let is_joined = source.ends_with('\\');
@@ -367,7 +371,7 @@ impl<'a> Parser<'a> {
                 }
                 (Token::Word(_, place), _, [Token::Operator(operator, next), ..])
                     if operator.starts_with(['<', '>'])
-                        && place.end.index == next.start.index
+                        && place.end.byte_offset == next.start.byte_offset
                         && text.parse::<u32>().is_ok() =>
                 {
                     return Err(Refusal::Syntax(format!("{text}{operator}")));

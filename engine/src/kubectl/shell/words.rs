@@ -7,7 +7,7 @@ use regex_lite::Regex;
 use std::sync::LazyLock;
 
 /// The most opening parentheses from a word's first `$(` on. The parser's time is exponential in their number.
-const MAX_PARENTHESES: usize = 6;
+pub(super) const MAX_PARENTHESES: usize = 6;
 
 const NAME: &str = "[A-Za-z_][A-Za-z0-9_]*";
 

@@ -210,7 +210,7 @@ impl EvictionEvents {
         let Facts::Pod(pod) = &step.world.api().get(&key)?.facts else {
             return None;
         };
-        self.memory_node = Some(pod.node).filter(|_| pod.phase == PodPhase::Running);
+        self.memory_node = (pod.phase == PodPhase::Running).then_some(pod.node);
         self.memory_node?;
         // Only a restart writes the Pod.
         let restarts = step

@@ -259,7 +259,7 @@ impl WorkloadLanes {
             } else {
                 wrap(&result, bold, width)
             },
-            beside_name: Some(result).filter(|_| is_beside_name),
+            beside_name: is_beside_name.then_some(result),
             cause: wrap(&verdict.cause(lang), self.cause_size(), width + below_menu),
         }
     }

@@ -115,7 +115,7 @@ impl Passage<'_> {
                 && story.lens() != Lens::Deletion
                 && !event.caption(lang).contains(&action.title(lang))
         });
-        let own = Some(Part::of(whole.unwrap_or(event), lang)).filter(|_| !is_replaced);
+        let own = (!is_replaced).then(|| Part::of(whole.unwrap_or(event), lang));
         let (ending, own) = if event.name == "end" {
             (own, None)
         } else {

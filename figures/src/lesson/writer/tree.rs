@@ -165,7 +165,7 @@ fn is_needed(object: &Value, objects: &[Value], actions: &Value) -> bool {
             || target.is_some_and(|target| {
                 let set = target
                     .strip_prefix("replicaset/")
-                    .or(Some(target).filter(|_| mentions(entry, "ReplicaSet")));
+                    .or(mentions(entry, "ReplicaSet").then_some(target));
                 set.is_some_and(|set| set.starts_with(&format!("{name}-")))
             });
         is_changed && (changes_content || entry["update"].is_object())

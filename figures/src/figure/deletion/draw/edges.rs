@@ -95,7 +95,7 @@ impl Scene<'_> {
         let mut detours = Detours::new([&obstacles[..], &texts].concat(), self.layout.graph_area);
         let routed_edges = links.iter().enumerate().filter_map(|(index, link)| {
             // A hidden edge keeps its detour, so that the others keep theirs.
-            let edge = Some(link.edge).filter(|_| styles[index].is_some() || !texts.is_empty())?;
+            let edge = (styles[index].is_some() || !texts.is_empty()).then_some(link.edge)?;
             let route = match graph.form {
                 Form::Outline if self.is_tree_edge(edge) => link.route_to_child(),
                 Form::Outline => link.route_beside_lines(edge.from),

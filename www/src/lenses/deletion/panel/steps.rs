@@ -75,7 +75,7 @@ fn use_planned_steps(is_needed: bool, schedule: Schedule) -> Vec<StepRow> {
         lang,
     );
     let setter = steps.setter();
-    use_job(Some(plan).filter(|_| is_needed), async move |plan, mut job| {
+    use_job(is_needed.then_some(plan), async move |plan, mut job| {
         let (_, targets, cascade, schedule, lang) = plan?;
         setter.set(Vec::new());
         let mut run = stores
