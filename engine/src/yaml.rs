@@ -4,23 +4,12 @@ use serde::Serialize;
 
 /// Block YAML that parses back to the same value. Lists are not indented, and long lines are not folded.
 pub fn to_yaml(value: &impl Serialize) -> String {
-    let write = |prefer_block_scalars: bool| {
-        let options = serde_saphyr::ser_options! {
-            compact_list_indent: true,
-            folded_wrap_chars: usize::MAX,
-            prefer_block_scalars: prefer_block_scalars,
-        };
-        serde_saphyr::to_string_with_options(value, options).expect("JSON values can be written as YAML")
+    let options = serde_saphyr::ser_options! {
+        compact_list_indent: true,
+        folded_wrap_chars: usize::MAX,
+        prefer_block_scalars: true,
     };
-    let yaml = write(true);
-    // kubectl refuses a block whose text starts with a tab, although YAML allows it.
-    let mut blocks = ["|\n", "|-\n", "|+\n"]
-        .into_iter()
-        .flat_map(|header| yaml.split(header).skip(1));
-    if blocks.any(|block| block.trim_start_matches([' ', '\n']).starts_with('\t')) {
-        return write(false);
-    }
-    yaml
+    serde_saphyr::to_string_with_options(value, options).expect("JSON values can be written as YAML")
 }
 
 #[cfg(test)]
@@ -31,9 +20,10 @@ mod tests {
     use kubeloupe_formats::scenario::internal::read_tree;
     use serde_json::json;
 
+    /// kubectl refuses such a block otherwise, although YAML allows it.
     #[test]
-    fn only_a_leading_tab_makes_a_block_quoted() {
-        assert_eq!(to_yaml(&json!({ "a": "\tb\nc" })), "a: \"\\tb\\nc\"\n");
+    fn a_block_that_starts_with_a_tab_states_its_indentation() {
+        assert_eq!(to_yaml(&json!({ "a": "\tb\nc" })), "a: |2-\n  \tb\n  c\n");
         assert_eq!(to_yaml(&json!({ "a": "b\n\tc" })), "a: |-\n  b\n  \tc\n");
     }
 
