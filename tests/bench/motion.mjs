@@ -64,7 +64,7 @@ async function sample(seconds) {
   const picture = [...document.querySelectorAll(".picture")].find((element) => element.checkVisibility());
   const intervals = [];
   let previous;
-  for (const end = performance.now() + seconds * 1000; performance.now() < end; ) {
+  for (const end = performance.now() + seconds * 1000; performance.now() < end;) {
     const now = await new Promise(requestAnimationFrame);
     if (previous !== undefined) intervals.push(now - previous);
     previous = picture.hasAttribute("data-moving") ? now : undefined;

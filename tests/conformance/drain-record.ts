@@ -105,7 +105,7 @@ export async function recordDrains(
       return !isBusy(pods(), jobs());
     });
   async function dumpAtRest(): Promise<KubeObject[]> {
-    for (const since = Date.now(); ; ) {
+    for (const since = Date.now(); ;) {
       await rest(since);
       const started = Date.now();
       const objects = await plane.dump();

@@ -67,7 +67,7 @@ function timerSeconds(object: KubeObject, all: KubeObject[]): number {
 async function dumpAtRest(plane: ControlPlane, previous: KubeObject[], minimumSeconds: number): Promise<KubeObject[]> {
   const since = Date.now();
   const settledJobs = new Set(previous.filter(({ kind }) => kind === "Job").map((job) => job.metadata.resourceVersion));
-  for (let seconds = minimumSeconds; ; ) {
+  for (let seconds = minimumSeconds; ;) {
     await plane.settle(seconds, since);
     const objects = await plane.dump();
     const unsettled = objects.filter(({ metadata }) => !settledJobs.has(metadata.resourceVersion));

@@ -28,7 +28,7 @@ const frameTimes = (page, gesture) =>
       const at = { clientX: 500, clientY: 400, pointerId: 1, buttons: 1, bubbles: true, cancelable: true };
       const times = [];
       canvas.dispatchEvent(new PointerEvent("pointerdown", at));
-      for (let last = await new Promise(requestAnimationFrame); times.length < frames; ) {
+      for (let last = await new Promise(requestAnimationFrame); times.length < frames;) {
         const swing = Math.sin(times.length / 7);
         canvas.dispatchEvent(
           gesture === "pan"

@@ -73,7 +73,7 @@ function lacksMoment({ field, isGenerated, hasInferredMoment }: OutlineStep, wri
 /** Replaces each step that fails with its caption. It keeps its command, unless that is what fails. */
 function simulateAround(source: string, simulate: Simulate): Pick<Lesson, "outline" | "errors"> {
   const [errors, attempts] = [new Map<number, unknown>(), new Map<number, number>()];
-  for (let text = source; ; ) {
+  for (let text = source; ;) {
     try {
       return { outline: simulate(text), errors };
     } catch (error) {

@@ -58,7 +58,7 @@ export class Slides {
     /** The motions with which each scene that has played ended. */
     const endings = new Map<number, Motions>();
     // The scenes of side branches lie between their choice and the step that follows it.
-    for (let index = 0; index < scenes.length; ) {
+    for (let index = 0; index < scenes.length;) {
       const { question, options } = scenes[index] as Scene;
       const choice = scenes.findIndex((scene) => scene.options?.some((option) => option.scene === index));
       const previous = choice >= 0 ? choice : (scenes[index - 1]?.back ?? index - 1);
