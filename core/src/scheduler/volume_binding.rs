@@ -10,6 +10,7 @@ use crate::controllers::storage::{binder, disks, volume_matching, volumes};
 use crate::object::{Name, Object};
 use alloc::vec::Vec;
 use serde_json::{Value, json};
+use tiny_sort::stable::sort_by_key;
 
 /// What a pod's claims require of its node.
 pub(crate) struct PodVolumes<'a> {
@@ -61,7 +62,7 @@ impl<'a> PodVolumes<'a> {
                 });
             }
         }
-        unbound_claims.sort_by_key(|unbound| unbound.bytes);
+        sort_by_key(&mut unbound_claims, |unbound| unbound.bytes);
         let volumes = cx.list(VOLUME, None).take_while(|_| !unbound_claims.is_empty());
         let available_volumes = volumes
             .filter(|volume| cx.fields(volume)["status"]["phase"] == "Available")

@@ -9,6 +9,7 @@ use crate::object::{Facts, Object, ObjectMeta, PodTemplate, Reason};
 use alloc::format;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use tiny_sort::stable::sort_by_key;
 
 #[doc(hidden)]
 impl World {
@@ -60,7 +61,7 @@ impl World {
                 Some((names.text(*revision).parse().ok()?, &*facts.spec.template))
             })
             .collect();
-        revisions.sort_by_key(|(revision, _)| *revision);
+        sort_by_key(&mut revisions, |(revision, _)| *revision);
         revisions
     }
 

@@ -6,6 +6,7 @@ use crate::object::{
     ResourceCount, Time,
 };
 use alloc::vec::Vec;
+use tiny_sort::stable::sort_by;
 
 /// Returns `current_conditions` with the five deletion conditions updated from `summary`, or `None` if no status,
 /// reason or message would change. Missing conditions are appended in upstream's order.
@@ -61,7 +62,9 @@ fn desired_conditions(summary: &DeletionSummary, names: &Names) -> [DesiredCondi
         let mut counts: Vec<FinalizerCount> = counts
             .map(|(&finalizer, &count)| FinalizerCount { finalizer, count })
             .collect();
-        counts.sort_by(|left, right| names.compare(left.finalizer, right.finalizer));
+        sort_by(&mut counts, |left, right| {
+            names.compare(left.finalizer, right.finalizer)
+        });
         ConditionMessage::Finalizers(counts.into())
     });
     let with_reason =
@@ -103,7 +106,7 @@ fn sorted_counts(counts: &[ResourceCount], names: &Names) -> List<ResourceCount>
         resource.bytes().chain(*b".").chain(group.bytes()).chain(*b" ")
     };
     let mut counts = counts.to_vec();
-    counts.sort_by(|left, right| sort_key(left).cmp(sort_key(right)));
+    sort_by(&mut counts, |left, right| sort_key(left).cmp(sort_key(right)));
     counts.into()
 }
 
@@ -119,7 +122,7 @@ fn sorted_failures(failures: &[ContentFailure], names: &Names) -> List<ContentFa
     };
     let is_request_error = |failure: &ContentFailure| matches!(failure.fault, ContentFault::Refused(_));
     let mut failures = failures.to_vec();
-    failures.sort_by(|left, right| {
+    sort_by(&mut failures, |left, right| {
         is_request_error(left)
             .cmp(&is_request_error(right))
             .then_with(|| sort_key(left).cmp(sort_key(right)))

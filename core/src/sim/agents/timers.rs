@@ -8,6 +8,7 @@ use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, Time};
 use crate::scheduler::{PLACEHOLDER_NODE, Scheduler};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
+use tiny_sort::stable::sort_by_key;
 
 /// What a suspended agent waits for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -182,7 +183,7 @@ impl Agents {
     /// The keys of `suspended`, in an order that does not depend on interning.
     fn awaited(&self, names: &Names) -> Vec<Awaited> {
         let mut keys = Vec::from_iter(self.suspended.keys().copied());
-        keys.sort_by_key(|&awaited| match awaited {
+        sort_by_key(&mut keys, |&awaited| match awaited {
             Awaited::Node(node) => names.text(node),
             _ => "",
         });

@@ -4,6 +4,7 @@ use crate::object::{List, Name};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use tiny_sort::stable::sort_by;
 
 pub(super) const REVISION: &str = "deployment.kubernetes.io/revision";
 const REVISION_HISTORY: &str = "deployment.kubernetes.io/revision-history";
@@ -49,7 +50,7 @@ fn set_interned(cluster: &Cluster, annotations: &mut Annotations, key: Name, val
         .copied()
         .collect();
     list.push((key, value));
-    list.sort_by(|left, right| cluster.names.compare(left.0, right.0));
+    sort_by(&mut list, |left, right| cluster.names.compare(left.0, right.0));
     *annotations = list.into();
     true
 }
@@ -180,6 +181,6 @@ pub(super) fn after_rollback(
     let from_deployment = deployment.iter().filter(|(key, _)| !is_copied(cluster, *key));
     let from_replica_set = replica_set.iter().filter(|(key, _)| is_copied(cluster, *key));
     let mut merged: Vec<(Name, Name)> = from_deployment.chain(from_replica_set).copied().collect();
-    merged.sort_by(|left, right| cluster.names.compare(left.0, right.0));
+    sort_by(&mut merged, |left, right| cluster.names.compare(left.0, right.0));
     merged.into()
 }
