@@ -14,7 +14,7 @@ use crate::{
 pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// A target that has no standard library.
-pub(crate) const NO_STD_TARGET: &str = "wasm32v1-none";
+pub(crate) const NO_STD_TARGET: &str = "x86_64-unknown-none";
 
 pub(crate) fn find_on_path(name: &str) -> Option<PathBuf> {
     let paths = env::var_os("PATH")?;
