@@ -1,9 +1,10 @@
+import { unified } from "@astrojs/markdown-remark";
 import starlight from "@astrojs/starlight";
 import kubeloupe from "kubeloupe/remark";
 
 export default {
   base: process.env.BASE_PATH,
-  markdown: { remarkPlugins: [kubeloupe] },
+  markdown: { processor: unified({ remarkPlugins: [kubeloupe] }) },
   vite: { optimizeDeps: { exclude: ["kubeloupe"] } },
   integrations: [
     starlight({
