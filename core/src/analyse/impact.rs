@@ -49,7 +49,7 @@ pub struct Impact {
     pub restored_secrets: Vec<(ObjectKey, ObjectKey)>,
     /// The outages that end once one of `restored_secrets` exists again.
     pub conditional_outages: Vec<Outage>,
-    /// The harmless effect of each deleted object of a [known add-on](crate::analyse::limits::ADD_ON_KINDS).
+    /// The harmless effect of each deleted object of a known add-on.
     pub known_effects: Vec<(&'static str, ObjectKey)>,
     /// The limits that the user has accepted, each as `LIMIT:OBJECT`.
     pub accepted_limits: Vec<alloc::string::String>,

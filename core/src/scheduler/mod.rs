@@ -1,6 +1,6 @@
 //! The default profile of kube-scheduler. Upstream paths are relative to `pkg/scheduler/framework/plugins`.
 //!
-//! A [`Cycle`] filters and scores the nodes for one pod. A forecast uses [`Demand`] to check whether another choice among
+//! A `Cycle` filters and scores the nodes for one pod. A forecast uses `Demand` to check whether another choice among
 //! equal nodes could have changed its result.
 
 mod cycle;

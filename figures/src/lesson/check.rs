@@ -286,7 +286,7 @@ impl Script {
         })
     }
 
-    /// See [`Review::notes`].
+    /// See `Review::notes`.
     pub fn notes(&self, lang: Lang) -> Vec<Warning> {
         let scenario = self.scenes[0].cursor().story.scenario();
         // The result of `kubeloupe run` lists the assumptions already.

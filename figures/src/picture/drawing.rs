@@ -212,7 +212,7 @@ impl Group {
         self
     }
 
-    /// The id that was passed to [`make_button`](Self::make_button), if any.
+    /// The id that was passed to `make_button`, if any.
     pub fn control_id(&self) -> Option<&str> {
         self.control.as_deref()
     }
