@@ -29,8 +29,10 @@ export async function attacher(api: ApiClient): Promise<() => Promise<void>> {
     const volume = volumes().find((each) => attaches(attachment, each));
     // The external-attacher refuses to attach a volume that is marked for deletion.
     if (status?.attached || !volume || volume.metadata.deletionTimestamp) return;
-    if (!isHeld(volume)) await hold(VOLUMES, volume);
-    else if (!isHeld(attachment)) await hold(ATTACHMENTS, attachment);
+    // It sets no finalizers for a driver that has nothing to do when a volume is detached.
+    const needsFinalizers = attachment.spec?.attacher === ATTACHING_DRIVER;
+    if (needsFinalizers && !isHeld(volume)) await hold(VOLUMES, volume);
+    else if (needsFinalizers && !isHeld(attachment)) await hold(ATTACHMENTS, attachment);
     else await api.write("PATCH", `${ATTACHMENTS}/${metadata.name}/status`, { status: { attached: true } });
   }
 

@@ -1,4 +1,5 @@
 // The commands that create the subjects of a random sequence; see command-sequence.ts.
+import { apply, type Trait } from "./command-obstacles.ts";
 import { claimSpec, DRIVER, manifest, storageClass } from "./manifests.ts";
 import type { Random } from "./random.ts";
 
@@ -7,17 +8,17 @@ export const ZONE = "topology.kubernetes.io/zone";
 /** Returns the arguments of the kubectl command that creates or updates one subject. */
 export type Creator = (image: string, replicas: number) => string;
 
-const apply = (...objects: object[]) =>
-  `apply -f - <<'EOF'\n${objects.map((object) => `---\n${JSON.stringify(object)}\n`).join("")}EOF`;
-
 const labelled = (apiVersion: string, kind: string, name: string, spec: object) =>
   manifest(apiVersion, kind, { name, labels: { app: name } }, { spec });
 
-const podSpec = (image: string, fields: object = {}, command?: string[]) => ({
-  terminationGracePeriodSeconds: 2,
-  containers: [{ name: "nginx", image, command }],
-  ...fields,
-});
+function podSpec(image: string, { pod, container }: Trait, fields: object = {}, command?: string[]): object {
+  const containers = [{ name: "nginx", image, command, ...container }];
+  return { terminationGracePeriodSeconds: 2, containers, ...pod, ...fields };
+}
+
+/** A Pod that names its node, and so bypasses the scheduler. */
+export const createPinnedPod = (nodeName: string) =>
+  apply(labelled("v1", "Pod", "pinned", podSpec("nginx:1.27", {}, { nodeName })));
 
 /** A cordoned Node, with the status that its kubelet would register. */
 export function createNode(name: string, zone: string): string {
@@ -60,6 +61,13 @@ function placement(random: Random, app: string): object {
 function slowStorage(random: Random, hasZones: boolean): object[] {
   if (!hasZones) return [storageClass("slow", random.pick(["Delete", "Retain"]), "WaitForFirstConsumer")];
   const zone = { key: ZONE, operator: "In", values: [random.pick(["zone-a", "zone-a", "zone-b"])] };
+  if (random.percent(60)) {
+    const mode = random.pick(["Immediate", "WaitForFirstConsumer"]);
+    // With immediate binding, the driver would choose among several zones.
+    const values = mode === "Immediate" ? zone.values : random.pick([zone.values, ["zone-b", "zone-a"]]);
+    const allowedTopologies = [{ matchLabelExpressions: [{ key: ZONE, values }] }];
+    return [{ ...storageClass("slow", "Delete", mode), allowedTopologies }];
+  }
   const spec = {
     capacity: { storage: "1Gi" },
     accessModes: ["ReadWriteOnce"],
@@ -74,16 +82,17 @@ function slowStorage(random: Random, hasZones: boolean): object[] {
 }
 
 /** The creator of each subject, by its `KIND/NAME`. A creator always repeats its own random choices. */
-export function creators(random: Random, hasZones: boolean): Record<string, Creator> {
+export function creators(random: Random, hasZones: boolean, trait: Trait): Record<string, Creator> {
   const workload = (kind: string, app: string, fields: object = {}): Creator => {
     const isDaemon = kind === "DaemonSet";
+    const isLegacy = kind === "ReplicationController";
     const rules = hasZones && !isDaemon ? placement(random, app) : {};
     return (image, replicas) =>
       apply(
-        labelled("apps/v1", kind, app, {
+        labelled(isLegacy ? "v1" : "apps/v1", kind, app, {
           replicas: isDaemon ? undefined : replicas,
-          selector: { matchLabels: { app } },
-          template: { metadata: { labels: { app } }, spec: podSpec(image, rules) },
+          selector: isLegacy ? undefined : { matchLabels: { app } },
+          template: { metadata: { labels: { app } }, spec: podSpec(image, trait, rules) },
           ...fields,
         }),
       );
@@ -96,9 +105,20 @@ export function creators(random: Random, hasZones: boolean): Record<string, Crea
     [["true"], { completions: 2 }],
     [["false"], { backoffLimit: 0 }],
   ]);
-  const jobPod = podSpec("nginx:1.27", { restartPolicy: "Never" }, command);
-  const storage = random.percent(50) ? slowStorage(random, hasZones) : [];
-  const volumes = [{ name: "data", persistentVolumeClaim: { claimName: "data" } }];
+  const jobPod = podSpec("nginx:1.27", trait, { restartPolicy: "Never" }, command);
+  const storage = random.percent(hasZones ? 80 : 50) ? slowStorage(random, hasZones) : [];
+  const claim = (name: string) =>
+    labelled("v1", "PersistentVolumeClaim", name, claimSpec(storage.length > 0 ? "slow" : "standard"));
+  const mounting = (image: string, claimName: string) =>
+    podSpec(image, {
+      pod: { volumes: [{ name: "data", persistentVolumeClaim: { claimName } }] },
+      container: { volumeMounts: [{ name: "data", mountPath: "/data" }] },
+    });
+  const job = (app: string) => ({ ...counts, template: { metadata: { labels: { app } }, spec: jobPod } });
+  const storeStrategy = random.pick([undefined, undefined, { type: "Recreate" }]);
+  // A schedule that fires would make the state depend on the time of day.
+  const schedule = random.pick([{ schedule: "0 0 29 2 *" }, { schedule: "* * * * *", suspend: true }]);
+  const history = random.pick([{}, { successfulJobsHistoryLimit: 1, failedJobsHistoryLimit: 0 }]);
   return {
     "deployment/web": workload(
       "Deployment",
@@ -127,18 +147,23 @@ export function creators(random: Random, hasZones: boolean): Record<string, Crea
     "daemonset/agent": workload("DaemonSet", "agent", {
       updateStrategy: random.pick([undefined, undefined, { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }]),
     }),
-    "job/task": () =>
-      apply(
-        labelled("batch/v1", "Job", "task", {
-          ...counts,
-          template: { metadata: { labels: { app: "task" } }, spec: jobPod },
-        }),
-      ),
-    "pvc/data": () =>
+    "job/task": () => apply(labelled("batch/v1", "Job", "task", job("task"))),
+    "pvc/data": () => apply(...storage, claim("data"), labelled("v1", "Pod", "data", mounting("nginx:1.27", "data"))),
+    "deployment/store": (image, replicas) =>
       apply(
         ...storage,
-        labelled("v1", "PersistentVolumeClaim", "data", claimSpec(storage.length > 0 ? "slow" : "standard")),
-        labelled("v1", "Pod", "data", podSpec("nginx:1.27", { volumes })),
+        claim("store"),
+        labelled("apps/v1", "Deployment", "store", {
+          replicas: Math.max(1, replicas - 1),
+          strategy: storeStrategy,
+          selector: { matchLabels: { app: "store" } },
+          template: { metadata: { labels: { app: "store" } }, spec: mounting(image, "store") },
+        }),
+      ),
+    "replicationcontroller/legacy": workload("ReplicationController", "legacy"),
+    "cronjob/report": () =>
+      apply(
+        labelled("batch/v1", "CronJob", "report", { ...schedule, ...history, jobTemplate: { spec: job("report") } }),
       ),
   };
 }

@@ -1,11 +1,11 @@
 // The status that a kubelet would report for the containers of the scripts in tests/scripts. No command is executed.
-import type { Container, KubeObject } from "./objects.ts";
+import type { Container, KubeObject, Probe, Reference } from "./objects.ts";
 
 /** How long the program of a Job takes, unless its command says otherwise. */
 const JOB_SECONDS = 10;
 
 /** The seconds after which a container exits, and its exit code. */
-function outcome({ command = [], args = [] }: Container, isInJob: boolean): [number, number] {
+function outcome({ command = [], args = [] }: Pick<Container, "command" | "args">, isInJob: boolean): [number, number] {
   const words = [...command, ...args];
   let seconds = 0;
   for (const statement of (words[1] === "-c" ? (words[2] ?? "") : words.join(" ")).split(/;|&&/)) {
@@ -19,41 +19,84 @@ function outcome({ command = [], args = [] }: Container, isInJob: boolean): [num
   return [seconds, 0];
 }
 
-/** The reason for which a container cannot be created. `exists` looks for a ConfigMap or Secret. */
-function obstacle(pod: KubeObject, container: Container, exists: (name: string) => boolean): string | undefined {
-  const lacks = (names: (string | undefined)[] = []) => names.some((name) => name && !exists(name));
-  if (lacks(pod.spec?.volumes?.map((one) => one.configMap?.name ?? one.secret?.secretName))) return "ContainerCreating";
-  if (container.image.endsWith(":missing")) return "ImagePullBackOff";
-  return lacks(container.envFrom?.map((one) => one.configMapRef?.name)) ? "CreateContainerConfigError" : undefined;
+/** What a kubelet looks up before it starts a container of one Pod. */
+export interface Surroundings {
+  find(kind: "ConfigMap" | "Secret", name: string | undefined): KubeObject | undefined;
+  awaitsAttachment(claimName: string): boolean;
 }
 
-/** The status of a Pod that the kubelet first saw at `startMs`. */
-export function scriptedStatus(pod: KubeObject, startMs: number, exists: (name: string) => boolean) {
+/** Whether a reference that is not optional names an absent object or key. */
+function lacks({ find }: Surroundings, kind: "ConfigMap" | "Secret", reference?: Reference): boolean {
+  if (!reference || reference.optional) return false;
+  const object = find(kind, reference.name ?? reference.secretName);
+  const keys = reference.items ?? [reference];
+  return !object || keys.some(({ key }) => key !== undefined && object.data?.[key] === undefined);
+}
+
+function awaitsVolumes({ spec }: KubeObject, around: Surroundings): boolean {
+  return (spec?.volumes ?? []).some(
+    ({ configMap, secret, persistentVolumeClaim: claim }) =>
+      lacks(around, "ConfigMap", configMap) ||
+      lacks(around, "Secret", secret) ||
+      (claim && around.awaitsAttachment(claim.claimName)),
+  );
+}
+
+function lacksVariables({ env = [], envFrom = [] }: Container, around: Surroundings): boolean {
+  const sources = env.map(({ valueFrom }) => ({
+    configMapRef: valueFrom?.configMapKeyRef,
+    secretRef: valueFrom?.secretKeyRef,
+  }));
+  return [...envFrom, ...sources].some(
+    ({ configMapRef, secretRef }) => lacks(around, "ConfigMap", configMapRef) || lacks(around, "Secret", secretRef),
+  );
+}
+
+const passes = (probe?: Probe) => !probe?.exec || outcome(probe.exec, false)[1] === 0;
+const timestamp = (ms: number) => new Date(ms).toISOString();
+
+/**
+ * The status of a Pod that the kubelet first saw at `seenMs`. The function adds to `starts` the time at which each
+ * container starts, because a running container no longer depends on its surroundings.
+ */
+export function scriptedStatus(pod: KubeObject, seenMs: number, starts: Map<string, number>, around: Surroundings) {
   const { containers = [], initContainers = [], restartPolicy, readinessGates = [] } = pod.spec ?? {};
   const isInJob = pod.metadata.ownerReferences?.[0]?.kind === "Job";
-  const time = (seconds: number) => new Date(startMs + seconds * 1000).toISOString();
-  const elapsed = (Date.now() - startMs) / 1000;
-  let start = 0;
+  const now = Date.now();
+  const hasSandbox = starts.size > 0 || !awaitsVolumes(pod, around);
+  let isInitialized = true;
 
+  const obstacle = (container: Container) => {
+    if (!hasSandbox || !isInitialized) return initContainers.length > 0 ? "PodInitializing" : "ContainerCreating";
+    if (container.image.endsWith(":missing")) return "ImagePullBackOff";
+    return !starts.has(container.name) && lacksVariables(container, around) ? "CreateContainerConfigError" : undefined;
+  };
   const statusOf = (container: Container, isInit: boolean) => {
-    const isSidecar = container.restartPolicy === "Always";
-    const [seconds, exitCode] = outcome(container, isInJob);
-    const end = start + Math.max(seconds, isInit ? 0 : 1);
-    const reason = start > elapsed ? "PodInitializing" : obstacle(pod, container, exists);
     const status = { name: container.name, image: container.image, ready: false, started: false, restartCount: 0 };
-    if (isInit && !isSidecar) start = exitCode === 0 && !reason ? end : Infinity;
+    const reason = obstacle(container);
     if (reason) return { ...status, state: { waiting: { reason } } };
-    if (elapsed < end) {
-      return { ...status, ready: !isInit || isSidecar, started: true, state: { running: { startedAt: time(0) } } };
+    const start = starts.get(container.name) ?? now;
+    starts.set(container.name, start);
+    const [seconds, exitCode] = outcome(container, isInJob);
+    const end = start + Math.max(seconds, isInit ? 0 : 1) * 1000;
+    if (now < end) {
+      const started = passes(container.startupProbe);
+      const ready = started && passes(container.readinessProbe) && (!isInit || container.restartPolicy === "Always");
+      return { ...status, ready, started, state: { running: { startedAt: timestamp(start) } } };
     }
-    const terminated = { exitCode, reason: exitCode ? "Error" : "Completed", finishedAt: time(end) };
+    const times = { startedAt: timestamp(start), finishedAt: timestamp(end) };
+    const terminated = { exitCode, reason: exitCode ? "Error" : "Completed", ...times };
     const restarts = exitCode ? restartPolicy !== "Never" : restartPolicy === "Always" && !isInit;
-    if (!restarts) return { ...status, state: { terminated } };
+    if (!restarts) return { ...status, ready: isInit && !exitCode, state: { terminated } };
     // The first restart is immediate, and the delay then doubles from 10 s.
-    const restartCount = 1 + Math.floor(Math.log2(1 + (elapsed - end) / 10));
+    const restartCount = 1 + Math.floor(Math.log2(1 + (now - end) / 10_000));
     return { ...status, restartCount, state: { waiting: { reason: "CrashLoopBackOff" } } };
   };
-  const initContainerStatuses = initContainers.map((container) => statusOf(container, true));
+  const initContainerStatuses = initContainers.map((container) => {
+    const status = statusOf(container, true);
+    isInitialized = status.ready || (container.restartPolicy === "Always" && status.started);
+    return status;
+  });
   const containerStatuses = containers.map((container) => statusOf(container, false));
 
   let phase = "Running";
@@ -62,13 +105,22 @@ export function scriptedStatus(pod: KubeObject, startMs: number, exists: (name: 
   else if (containerStatuses.every(({ state }) => state.terminated)) {
     phase = containerStatuses.some(({ state }) => state.terminated?.exitCode) ? "Failed" : "Succeeded";
     const terminated = { exitCode: 0, reason: "Completed" };
-    for (const one of initContainerStatuses)
-      Object.assign(one, { ready: false, started: false, state: { terminated } });
+    for (const sidecar of initContainerStatuses.filter(({ state }) => state.running))
+      Object.assign(sidecar, { ready: false, started: false, state: { terminated } });
   }
   const areGatesOpen = readinessGates.every(({ conditionType }) =>
     pod.status?.conditions?.some(({ type, status }) => type === conditionType && status === "True"),
   );
-  const isReady = areGatesOpen && containerStatuses.every(({ ready }) => ready);
-  const conditions = [{ type: "Ready", status: isReady ? "True" : "False", lastTransitionTime: time(0) }];
-  return { phase, startTime: time(0), conditions, initContainerStatuses, containerStatuses };
+  const areReady = [...initContainerStatuses, ...containerStatuses].every(({ ready }) => ready);
+  const conditions = Object.entries({
+    PodReadyToStartContainers: hasSandbox && ["Pending", "Running"].includes(phase),
+    Initialized: isInitialized,
+    Ready: areReady && areGatesOpen,
+    ContainersReady: areReady,
+  }).map(([type, holds]) => ({
+    type,
+    status: holds ? "True" : "False",
+    lastTransitionTime: timestamp(Math.max(seenMs, ...starts.values())),
+  }));
+  return { phase, startTime: timestamp(seenMs), conditions, initContainerStatuses, containerStatuses };
 }

@@ -1,11 +1,14 @@
 // A stand-in for all kubelets. It only writes to the API server and runs no containers.
 import type { ApiClient } from "./api-client.ts";
-import { scriptedStatus } from "./containers.ts";
+import { ATTACHMENTS, attaches, VOLUMES } from "./attacher.ts";
+import { type Surroundings, scriptedStatus } from "./containers.ts";
 import type { ControlPlane } from "./control-plane.ts";
 import { MISSING_IMAGE } from "./manifests.ts";
 import type { KubeObject } from "./objects.ts";
 
 const LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
+/** The attach/detach controller ignores a Node without this annotation. */
+const MANAGED_ATTACHMENT = "volumes.kubernetes.io/controller-managed-attach-detach";
 const HEARTBEAT_MS = 10_000;
 const SHUTDOWN_MS = 2_000;
 /** The time between a pod's last status and its removal, in which its volumes are unmounted. */
@@ -59,8 +62,13 @@ export async function kubelets(api: ApiClient, plane: ControlPlane): Promise<() 
   const nodes = () => allNodes().filter((node) => !plane.stoppedNodes.has(node.metadata.name));
   const pods = await api.watch("/api/v1/pods");
   const leases = await api.watch(LEASES);
-  const configuration = [await api.watch("/api/v1/configmaps"), await api.watch("/api/v1/secrets")];
-  const scripted = new Map<string, { startMs: number; podIP: string; reported?: string }>();
+  const configuration = {
+    ConfigMap: await api.watch("/api/v1/configmaps"),
+    Secret: await api.watch("/api/v1/secrets"),
+  };
+  const volumes = await api.watch(VOLUMES);
+  const attachments = await api.watch(ATTACHMENTS);
+  const scripted = new Map<string, { seenMs: number; starts: Map<string, number>; podIP: string; reported?: string }>();
   const shutdownDeadlines = new Map<string, number>();
   const cleanupDeadlines = new Map<string, number>();
   let lastHeartbeat = 0;
@@ -87,14 +95,32 @@ export async function kubelets(api: ApiClient, plane: ControlPlane): Promise<() 
     }
   }
 
-  async function reportScripted(pod: KubeObject, path: string): Promise<void> {
-    const { uid, namespace } = pod.metadata;
-    const known = scripted.get(uid) ?? { startMs: Date.now(), podIP: allocateAddress() };
-    const exists = (name: string) =>
-      configuration.some((list) =>
-        list().some(({ metadata }) => metadata.namespace === namespace && metadata.name === name),
+  function surroundings({ metadata: { namespace }, spec }: KubeObject): Surroundings {
+    const isAttached = (volume: KubeObject) =>
+      attachments().some(
+        (one) => attaches(one, volume) && one.spec?.nodeName === spec?.nodeName && one.status?.attached,
       );
-    const status = { ...scriptedStatus(pod, known.startMs, exists), podIP: known.podIP };
+    return {
+      find: (kind, name) =>
+        configuration[kind]().find(({ metadata }) => metadata.namespace === namespace && metadata.name === name),
+      awaitsAttachment(name) {
+        const volume = volumes().find(
+          ({ spec, status }) =>
+            status?.phase === "Bound" && spec?.claimRef?.name === name && spec.claimRef.namespace === namespace,
+        );
+        return !volume || (volume.spec?.csi !== undefined && !isAttached(volume));
+      },
+    };
+  }
+
+  async function reportScripted(pod: KubeObject, path: string): Promise<void> {
+    const { uid } = pod.metadata;
+    const known = scripted.get(uid) ?? {
+      seenMs: Date.now(),
+      starts: new Map<string, number>(),
+      podIP: allocateAddress(),
+    };
+    const status = { ...scriptedStatus(pod, known.seenMs, known.starts, surroundings(pod)), podIP: known.podIP };
     const reported = JSON.stringify(status);
     scripted.set(uid, { ...known, reported });
     if (reported !== known.reported) await api.write("PATCH", `${path}/status`, { status });
@@ -140,6 +166,11 @@ export async function kubelets(api: ApiClient, plane: ControlPlane): Promise<() 
     if (lost) throw new Error(`Node ${lost.metadata.name} missed its heartbeats. Retry with fewer seeds or less load.`);
     const names = nodes().map((node) => node.metadata.name);
     await heartbeat(names);
+    for (const { metadata } of plane.runsScripts ? nodes() : []) {
+      if (metadata.annotations?.[MANAGED_ATTACHMENT]) continue;
+      const annotations = { [MANAGED_ATTACHMENT]: "true" };
+      await api.write("PATCH", `/api/v1/nodes/${metadata.name}`, { metadata: { annotations } });
+    }
     for (const pod of pods()) {
       // On a busy machine, one pass over all pods can take longer than a node's grace period.
       await heartbeat(names);

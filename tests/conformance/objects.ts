@@ -28,14 +28,29 @@ interface PodTemplate {
   spec: object;
 }
 
+/** A reference to a ConfigMap or Secret, or to some of its keys. */
+export interface Reference {
+  name?: string;
+  secretName?: string;
+  key?: string;
+  items?: { key: string }[];
+  optional?: boolean;
+}
+
+export interface Probe {
+  exec?: { command: string[] };
+}
+
 export interface Container {
   name: string;
   image: string;
   command?: string[];
   args?: string[];
   restartPolicy?: string;
-  envFrom?: { configMapRef?: { name: string } }[];
-  readinessProbe?: { exec?: { command: string[] } };
+  env?: { valueFrom?: { configMapKeyRef?: Reference; secretKeyRef?: Reference } }[];
+  envFrom?: { configMapRef?: Reference; secretRef?: Reference }[];
+  readinessProbe?: Probe;
+  startupProbe?: Probe;
 }
 
 export interface KubeObject {
@@ -44,6 +59,7 @@ export interface KubeObject {
   metadata: Metadata;
   data?: Record<string, string>;
   reclaimPolicy?: string;
+  allowedTopologies?: { matchLabelExpressions: { key: string; values: string[] }[] }[];
   spec?: {
     nodeName?: string;
     taints?: { key: string; effect: string }[];
@@ -69,9 +85,11 @@ export interface KubeObject {
     volumes?: {
       name: string;
       persistentVolumeClaim?: { claimName: string };
-      configMap?: { name: string };
-      secret?: { secretName: string };
+      configMap?: Reference;
+      secret?: Reference;
     }[];
+    csi?: object;
+    attacher?: string;
     source?: { persistentVolumeName?: string };
   };
   status?: {

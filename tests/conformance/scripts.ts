@@ -1,5 +1,5 @@
 // Runs the scripts in tests/scripts with real kubectl, each in an empty cluster, and rewrites their output.
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 import { parseAllDocuments } from "yaml";
@@ -33,7 +33,7 @@ async function recordScript(plane: ControlPlane, folder: string, file: string): 
   plane.runsScripts = true;
   await plane.kubectl(["wait", "--for=create", "serviceaccount/default", "--timeout=4m"]);
   const start: { kind: string }[] = parseAllDocuments(read("cluster.yaml")).map((document) => document.toJS());
-  const driver = manifest("storage.k8s.io/v1", "CSIDriver", { name: DRIVER }, { spec: { attachRequired: false } });
+  const driver = manifest("storage.k8s.io/v1", "CSIDriver", { name: DRIVER }, { spec: { attachRequired: true } });
   await plane.create([driver, ...start.filter(({ kind }) => kind !== "Node")]);
   await registerNodes(
     plane,
@@ -42,6 +42,8 @@ async function recordScript(plane: ControlPlane, folder: string, file: string): 
   await plane.settle(QUIET_SECONDS);
   const before = await objects();
 
+  // The files that a script writes stay out of the checkout.
+  mkdirSync(plane.path("files"));
   let transcript = `# Recorded with Kubernetes ${await plane.version()}.\n\n`;
   for (const [, command = ""] of read(file).matchAll(COMMAND)) {
     if (command === "dump") {
@@ -60,7 +62,7 @@ async function recordScript(plane: ControlPlane, folder: string, file: string): 
       transcript += `$ state\n${state.replaceAll(/ \w+=0?(?=\s)/g, "").replaceAll(/ +(?= )| +$/gm, "")}`;
       continue;
     }
-    const output = await plane.shell(`{ ${command}\n} 2>&1 || echo "[exit $?]"`, "admin");
+    const output = await plane.shell(`cd ~/files; { ${command}\n} 2>&1 || echo "[exit $?]"`, "admin");
     transcript += `${`$ ${command}\n${output}`.trimEnd()}\n`;
     if (!/^(kubectl get|sleep)/.test(command)) await plane.settle(QUIET_SECONDS);
   }
