@@ -268,7 +268,7 @@ fn claim_of_a_removed_replica_is_deleted() {
       persistentVolumeClaimRetentionPolicy: { whenScaled: Delete }
       selector: { matchLabels: { app: db } }
       template: { metadata: { labels: { app: db } }, spec: { containers: [{ name: db, image: redis }] } }
-      volumeClaimTemplates: [{ metadata: { name: data }, spec: { accessModes: [ReadWriteOnce] } }]
+      volumeClaimTemplates: [{ metadata: { name: data }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }]
 steps:
   - kubectl: kubectl scale statefulset db --replicas=1";
     assert_eq!(get(text, "get pvc -o name"), "persistentvolumeclaim/data-db-0");
@@ -412,9 +412,8 @@ steps:
         .map(|warning| format!("{}: {}\n", warning.line, warning.message));
     expect![[r#"
         9: An API server would refuse Pod a: unknown field "spec.containers[0].tolerations". It is simulated anyway. Check the spelling and the indentation.
-        10: This simulation does not act on spec in HorizontalPodAutoscaler a. A real cluster does, so its result can differ.
-        12: This simulation does not act on spec.schedule in CronJob b. A real cluster does, so its result can differ.
         14: An API server would refuse ConfigMap c: unknown field "spec". It is simulated anyway. Check the spelling and the indentation.
+        2: An API server would refuse Pod default/a: unknown field "spec.containers[0].tolerations". It is kept as you wrote it, but creates nothing until you correct it.
     "#]].assert_eq(&String::from_iter(warnings));
 }
 

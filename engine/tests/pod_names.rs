@@ -257,7 +257,7 @@ expect: { objects: [{ ref: Pod default/web-57d9664db9-fv97t, fate: created }] }"
 fn a_scenario_that_creates_pods_without_end_is_still_read() {
     let template = json!({ "metadata": { "labels": { "app": "web" } }, "spec": { "containers": [{ "name": "web", "image": "web" }] } });
     let file = json!({
-        "kubeloupe": "v1", "authored": true, "settle": false, "until": "420s",
+        "kubeloupe": "v1", "controllers": ["replicaset"], "until": "420s",
         "objects": [{ "apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": { "name": "web" }, "spec": { "replicas": 6, "template": template } }],
         "expect": { "objects": [{ "ref": "Pod default/web@1", "fate": "created" }] },
     });

@@ -276,11 +276,12 @@ fn pod_is_ready_after_its_longest_delay() {
     let drain = "{at: 10s, drain: {node: zone-a-01}}";
     let uncordon = "{at: 110s, patch: {kind: Node, name: zone-a-01, spec: {unschedulable: false}}}";
     for (startup, readiness, pod_start, expected) in [
-        (0, 0, 2, 2),
+        // The first run of a startup probe comes before the container exists, and the second one period later.
+        (0, 0, 2, 10),
         (0, 60, 2, 60),
         (40, 30, 2, 40),
-        (0, 5, 10, 10),
-        (0, 15, 10, 15),
+        (0, 5, 12, 12),
+        (0, 15, 10, 20),
     ] {
         let probe = |delay: u32| json!({ "tcpSocket": { "port": 80 }, "initialDelaySeconds": delay });
         let container = json!({ "startupProbe": probe(startup), "readinessProbe": probe(readiness), "livenessProbe": probe(90) });

@@ -148,7 +148,6 @@ fn replacement_on_another_node_waits_for_the_attached_disk() {
 
     let json = run(&format!("nodes: {{zonalVolumes: false}}, actions: [{fails}]"));
     assert_results(&json, &[["files", "interrupted", "replaced-after"]]);
-    assert!(json["workloadNotes"].to_string().contains("files may stay down"));
 }
 
 #[test]

@@ -461,9 +461,12 @@ fn startup_concern(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<Conc
             None => scheduling_concern(cx, pod),
         },
         Some(StartupBlocker::Unschedulable) => scheduling_concern(cx, pod),
-        Some(StartupBlocker::VolumeAttached) => Concern::VolumeAttached,
+        Some(StartupBlocker::VolumeAttached | StartupBlocker::VolumeInUse(_)) => Concern::VolumeAttached,
+        Some(StartupBlocker::NodeMissing) => Concern::NodeUnresponsive,
         Some(StartupBlocker::VolumeUnreachable) => Concern::VolumeUnreachable,
-        Some(StartupBlocker::ConfigurationMissing) => Concern::ConfigurationMissing,
+        Some(StartupBlocker::ConfigurationMissing | StartupBlocker::KeyMissing) => {
+            Concern::ConfigurationMissing
+        }
         Some(StartupBlocker::TemplateUnready { .. }) => Concern::TemplateUnready,
     })
 }

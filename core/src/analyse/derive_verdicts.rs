@@ -407,7 +407,11 @@ impl FinalState<'_> {
 fn kubelet_deadlines(world: &World) -> Map<ObjectKey, Time> {
     let kubelets = world.agents().iter().filter_map(|(due, agent)| match agent {
         Agent::Kubelet(key) => Some((key, due)),
-        Agent::Finalizer { .. } | Agent::CrdCleanup(_) | Agent::PodStart(_) => None,
+        Agent::Finalizer { .. }
+        | Agent::CrdCleanup(_)
+        | Agent::Scheduler(_)
+        | Agent::PodStart(_)
+        | Agent::QuotaResync(_) => None,
     });
     kubelets.collect()
 }

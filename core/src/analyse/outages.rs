@@ -233,6 +233,7 @@ fn add_refusals(
                     .find(|range| range.namespace == key.namespace),
             ),
             Some(Refusal::MissingObject(_) | Refusal::QuotaUsedUp(_)) | None => continue,
+            Some(Refusal::LimitRange | Refusal::DefaultBelowRequest) => ("bounds", None),
         };
         let is_deleted = cause.is_some_and(|cause| removed.contains(&cause));
         if is_deleted || changes.disrupted_workloads.contains_key(&key) {

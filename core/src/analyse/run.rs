@@ -354,7 +354,7 @@ impl ForecastRun {
             return 0;
         }
         let next = self.world.next(Schedule::Fair);
-        let starts_pod = matches!(next, Some(Action::Wake(Agent::PodStart(_))));
+        let schedules_pod = matches!(next, Some(Action::Wake(Agent::Scheduler(_))));
         match next {
             None => self.end = Some(RunEnd::Quiescent),
             Some(action) => {
@@ -370,7 +370,7 @@ impl ForecastRun {
                 self.world.gc_mut().set_skips_no_ops(false);
             }
         }
-        u64::from(starts_pod) * self.world.node_count() as u64 / 8
+        u64::from(schedules_pod) * self.world.node_count() as u64 / 8
     }
 
     /// Takes up to `steps` steps. Returns whether the run is over.

@@ -66,7 +66,7 @@ impl RunLog {
                     rule,
                 } => {
                     let mut actor = *actor;
-                    if rule.is_reconciler_rule() {
+                    if rule.is_reconciler_rule() && actor != Actor::Scheduler {
                         self.clear_keep_decision(ObjectId::from_object(after));
                         self.add_reason(
                             ObjectId::from_object(after),
@@ -297,6 +297,7 @@ impl RunLog {
             // The garbage collector's reason was recorded with its decision. The other actors only complete deletions.
             Actor::GarbageCollector
             | Actor::Kubelet
+            | Actor::Scheduler
             | Actor::FinalizerController
             | Actor::Reconciler(_)
             | Actor::NodeLifecycle => {

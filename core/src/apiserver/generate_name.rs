@@ -1,6 +1,7 @@
 //! Names for objects that are created with `metadata.generateName`.
 
 use super::ApiServer;
+use crate::kubelet::pod_start::is_starting;
 use crate::model::Cluster;
 use crate::object::{GeneratedNames, GeneratedPod, Name, Object, ObjectKey, Suffix};
 use alloc::string::String;
@@ -59,10 +60,16 @@ impl ApiServer {
                 namespace,
                 name: chosen.name,
                 workload,
-                resource_version: object.meta.resource_version,
+                resource_version: object.meta.resource_version - generated.stage_writes,
                 newer_writes: generated.newer_writes,
             });
         }
+    }
+
+    /// Counts writes that only show a stage of a pod's start. See [`GeneratedPod::resource_version`].
+    pub(crate) fn count_stage_writes(&mut self, count: i64) {
+        let total = &mut Arc::make_mut(&mut self.generated_names).stage_writes;
+        *total = total.saturating_add_signed(count);
     }
 
     /// See [`GeneratedPod::newer_writes`].
@@ -70,6 +77,12 @@ impl ApiServer {
         let kind = || cluster.names.text(cluster.kinds.get(object.kind).kind);
         if ["Endpoints", "EndpointSlice"].contains(&kind()) {
             Arc::make_mut(&mut self.generated_names).newer_writes += 1;
+        } else if object.meta.is_deleting()
+            && !object.meta.grace_period_is_zero()
+            && is_starting(cluster, object)
+        {
+            // Without its binding, it would have been removed at once.
+            self.count_stage_writes(1);
         }
     }
 

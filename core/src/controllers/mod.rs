@@ -5,6 +5,7 @@
 //! Upstream paths are relative to `pkg/controller` in kubernetes/kubernetes.
 
 pub(crate) mod admission;
+mod autoscaler;
 pub(crate) mod crd_cleanup;
 pub(crate) mod daemon_set;
 #[doc(hidden)]
@@ -36,13 +37,17 @@ pub(crate) use registry::{RECONCILERS, all_reconcilers, is_finalizer_handled};
 #[doc(hidden)]
 pub mod internal {
     pub use super::admission::rule_matches;
+    pub use super::autoscaler::SYNC_PERIOD as AUTOSCALER_SYNC_PERIOD;
+    pub use super::job::schedule::CronSchedule;
     pub use super::operators::{HELM_POLICY_ANNOTATION, RetentionReason, is_operator_finalizer};
     pub use super::reconcile::placement::matches_requirement;
     pub use super::reconcile::pods::{has_generation_of, have_same_template, is_healthy};
     pub use super::reconcile::references::references_in;
-    pub use super::reconcile::resources::milli_value;
+    pub use super::reconcile::resources::{format_amount, milli_value};
     pub use super::reconcile::{GroupKind, kinds};
     pub use super::services::routes::{ROUTE_KINDS, is_reference_field};
     pub use super::storage::binder::skips_reclaim_policy;
+    pub use super::storage::disks::node_label;
+    pub use super::storage::provisioners::parameter_paths;
     pub use super::storage::volumes::ephemeral_claim_name;
 }

@@ -4,6 +4,7 @@
 use super::reconcile::{placement, pods};
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler};
+use crate::controllers::workloads::controller_of;
 use crate::model::{ControllerId, DeleteOptions, Rule};
 use crate::object::{Duration, Name, ObjectKey};
 use alloc::vec::Vec;
@@ -43,21 +44,21 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         cx.list_including_deleted(NODE, None).next()?;
         cx.wait_until(cx.known_absent_since(key)? + ORPHAN_DELETION_DELAY)?;
     }
-    // Skip a replacement pod whose template sets `nodeName` to the missing node. It would otherwise be deleted and
-    // recreated forever.
     let node_removed_at = cx.known_absent_since(key);
     for pod in cx.objects_indexed_under(key) {
-        let is_replacement =
-            pod.meta
-                .creation_timestamp
-                .zip(node_removed_at)
-                .is_some_and(|(created_at, removed_at)| {
-                    created_at >= (removed_at + ORPHAN_DELETION_DELAY).truncate_to_seconds()
-                });
-        let should_delete = if pod.meta.is_deleting() {
-            !pod.meta.grace_period_is_zero()
-        } else {
-            node.is_none() && !is_replacement
+        let late_creation = pod.meta.creation_timestamp.filter(|&created_at| {
+            node_removed_at
+                .is_some_and(|time| created_at >= (time + ORPHAN_DELETION_DELAY).truncate_to_seconds())
+        });
+        let should_delete = match late_creation {
+            _ if pod.meta.is_deleting() => !pod.meta.grace_period_is_zero(),
+            None => node.is_none(),
+            // A pod whose template sets `nodeName` to the missing node would be deleted and recreated forever.
+            Some(_) if controller_of(pod).is_some() => false,
+            Some(created_at) => {
+                cx.wake_at(created_at + ORPHAN_DELETION_DELAY);
+                created_at + ORPHAN_DELETION_DELAY <= cx.now
+            }
         };
         if should_delete {
             cx.delete_with(

@@ -3,7 +3,7 @@
 use super::reconcile::Reconciler;
 use super::services::{api_services, endpoints};
 use super::storage::{attachments, binder, resource_claims, volumes};
-use super::{daemon_set, job, namespace, operators, pod_gc, stateful_set, workloads};
+use super::{autoscaler, daemon_set, job, namespace, operators, pod_gc, stateful_set, workloads};
 
 /// The reconcilers that can be selected by name.
 pub(crate) const RECONCILERS: &[Reconciler] = &[
@@ -25,8 +25,9 @@ pub(crate) const RECONCILERS: &[Reconciler] = &[
     api_services::AVAILABILITY,
     attachments::ATTACH_DETACH,
     job::cleanup::TTL_AFTER_FINISHED,
-    job::cleanup::CRON_JOBS,
+    job::cron_job::CRON_JOBS,
     resource_claims::RESOURCE_CLAIMS,
+    autoscaler::AUTOSCALERS,
 ];
 
 /// All reconcilers, including the stand-in for operators, which cannot be selected by name.

@@ -8,6 +8,8 @@ pub use diagnosis_fields::CUSTOM_RESOURCE_FIELDS;
 use crate::analyse::limits;
 use crate::controllers::reconcile::{GroupKind, kinds, pods, references, resources};
 use crate::controllers::services::routes;
+use crate::controllers::storage::provisioners;
+use crate::controllers::storage::volume_matching::STORAGE_CLASS;
 use crate::controllers::{all_reconcilers, eviction};
 use crate::kubelet::startup;
 
@@ -31,6 +33,7 @@ pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
     reads
         .flat_map(|(kind, paths)| paths.iter().map(|path| (*kind, *path)))
         .chain(references::pod_fields())
+        .chain(provisioners::parameter_paths().map(|path| (STORAGE_CLASS, path)))
 }
 
 /// The annotations that controllers read.

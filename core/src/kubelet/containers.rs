@@ -1,7 +1,7 @@
-//! The kubelet's reports about containers that wait, exit or crash (upstream: `getPhase` in `pkg/kubelet`). It runs for
-//! whole pods. Pods that just run and become ready are started by `agents::pod_start` alone.
+//! The kubelet's reports about containers that initialize, wait, exit or crash. It runs for whole pods. A pod that just
+//! runs and becomes ready needs only the write of [`pod_start`](super::pod_start).
 
-use super::program::{Behaviour, MISSING_IMAGE_ANNOTATION, marks_as_missing};
+use super::report::{PodProgram, has_report};
 use super::startup;
 use crate::controllers::job;
 use crate::controllers::reconcile::{
@@ -15,9 +15,6 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
-
-/// Restarts are counted only for a Job, which acts on their number, and only up to this one, so that every run ends.
-const MAX_JOB_RESTARTS: u32 = 20;
 
 pub(crate) const CONTAINERS: Reconciler = Reconciler {
     id: ControllerId::Kubelet,
@@ -52,37 +49,6 @@ pub(crate) const CONTAINERS: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
-struct Container {
-    name: Value,
-    is_init: bool,
-    is_sidecar: bool,
-    behaviour: Behaviour,
-    /// For how many seconds it runs before it is ready.
-    probe_delay: i64,
-}
-
-/// The containers of a pod, in the order in which they start.
-struct PodProgram {
-    containers: Vec<Container>,
-    readiness_gates: Value,
-    max_restarts: u32,
-}
-
-/// The state of a pod at one time.
-struct Report {
-    phase: PodPhase,
-    are_containers_ready: bool,
-    /// Those of the containers, and those of the init containers.
-    statuses: [Vec<Value>; 2],
-    /// The times of later changes, in seconds since the start.
-    changes: Vec<i64>,
-}
-
-/// The field `status.startedAt` exists only in the simulation. It is `false` while an image is missing.
-fn has_report(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
-    !cx.fields(pod)["status"]["startedAt"].is_null()
-}
-
 /// Whether a running pod was marked as not ready during an outage of its node, which has since ended. The node
 /// lifecycle controller marks new pods too, until its next pass sees that the node is ready.
 fn has_node_returned(cx: &ReconcileContext<'_>, node: &Object, pod: &Object) -> bool {
@@ -115,189 +81,9 @@ pub(crate) fn is_managed(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
 
 /// Whether the containers of a pod that is not ready yet will all become ready.
 pub(crate) fn becomes_ready(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
-    let Some(program) = PodProgram::of(cx, pod) else {
-        return pods::phase(pod) == PodPhase::Pending;
-    };
-    let delays = program.containers.iter().map(|one| one.probe_delay);
-    let report = program.report(program.init_seconds() + delays.max().unwrap_or(0), 0);
-    program.readiness_gates[0].is_null() && report.are_containers_ready && report.changes.is_empty()
-}
-
-/// The manifests of a pod's controller and of the one above it, if they can mark an image as missing.
-fn marked_workloads(cx: &ReconcileContext<'_>, pod: &Object) -> Vec<Value> {
-    let parent = [REPLICA_SET, JOB]
-        .into_iter()
-        .find_map(|kind| cx.get(cx.own_or_controller_key(pod, kind)?));
-    let owners = parent
-        .into_iter()
-        .chain([pod])
-        .filter_map(crate::controllers::workloads::controller_of);
-    let manifests = owners.filter_map(|owner| cx.latest_manifest(owner.uid));
-    let marked = manifests.filter(|manifest| manifest.json.contains(MISSING_IMAGE_ANNOTATION));
-    marked
-        .filter_map(|manifest| serde_json::from_str(&manifest.json).ok())
-        .collect()
-}
-
-/// Both initial delays count from the container's start, and the first probe succeeds (upstream: `doProbe` in
-/// `pkg/kubelet/prober`).
-fn probe_delay(container: &Value) -> i64 {
-    let delay = |probe: &str| pods::count_or(&container[probe]["initialDelaySeconds"], 0);
-    delay("startupProbe").max(delay("readinessProbe")) as i64
-}
-
-fn start_delay_seconds(cx: &ReconcileContext<'_>) -> i64 {
-    cx.config.latency.pod_start.unwrap_or_default().0 / Duration::from_secs(1).0
-}
-
-impl PodProgram {
-    /// Returns `None` for a pod that just runs and becomes ready.
-    fn of(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<Self> {
-        let (manifest, fields, has_report) = (cx.manifest(pod), cx.fields(pod), has_report(cx, pod));
-        // Only a Job's template can have these policies, so they also identify its orphans.
-        let has_job_template = cx.stored_manifest(pod).is_some_and(|stored| stored.is_inherited)
-            && matches!(
-                json_str(&manifest["spec"]["restartPolicy"]),
-                "Never" | "OnFailure"
-            );
-        // A pod that is written as Running has no default run time.
-        let is_in_job = (has_job_template || cx.own_or_controller_key(pod, JOB).is_some())
-            && (has_report || pods::phase(pod) == PodPhase::Pending);
-        let (mut containers, workloads) = (Vec::new(), marked_workloads(cx, pod));
-        let behaviour = |container: &Value, is_init| {
-            let mut behaviour = Behaviour::of(&manifest, container, is_init, is_in_job);
-            behaviour.lacks_image |= workloads
-                .iter()
-                .any(|workload| marks_as_missing(workload, json_str(&container["image"])));
-            behaviour
-        };
-        // The pods that a cluster starts with have passed their probes.
-        let is_new = !cx.config.is_settling && (has_report || pods::phase(pod) == PodPhase::Pending);
-        for (list, statuses, is_init) in [
-            ("initContainers", "initContainerStatuses", true),
-            ("containers", "containerStatuses", false),
-        ] {
-            containers.extend(json_array(&manifest["spec"][list]).iter().enumerate().map(
-                |(index, container)| Container {
-                    name: container["name"].clone(),
-                    is_init,
-                    is_sidecar: is_init && container["restartPolicy"] == "Always",
-                    behaviour: behaviour(container, is_init),
-                    probe_delay: match is_new && fields["status"][statuses][index]["ready"] != true {
-                        true => probe_delay(container),
-                        false => 0,
-                    },
-                },
-            ));
-        }
-        let is_usual = |one: &Container| {
-            !one.behaviour.lacks_image
-                && one.probe_delay <= start_delay_seconds(cx)
-                && one.behaviour.exit == (one.is_init && !one.is_sidecar).then_some((0, 0))
-        };
-        let readiness_gates = manifest["spec"]["readinessGates"].clone();
-        (has_report || !readiness_gates[0].is_null() || !containers.iter().all(is_usual)).then_some(
-            PodProgram {
-                containers,
-                readiness_gates,
-                max_restarts: if is_in_job { MAX_JOB_RESTARTS } else { 1 },
-            },
-        )
-    }
-
-    /// The seconds that the successful init containers take.
-    fn init_seconds(&self) -> i64 {
-        let exits = self
-            .containers
-            .iter()
-            .filter(|one| one.is_init)
-            .filter_map(|one| one.behaviour.exit);
-        exits
-            .filter(|exit| exit.1 == 0)
-            .map(|exit| i64::from(exit.0))
-            .sum()
-    }
-
-    /// `head_start` is the part of the probes' delays that had passed when `elapsed` was zero.
-    fn report(&self, elapsed: i64, head_start: i64) -> Report {
-        let mut awaits_probe = false;
-        let (mut statuses, mut changes) = ([Vec::new(), Vec::new()], Vec::new());
-        // When the next container starts, unless an init container holds it back.
-        let mut next_start = Some(0);
-        let (mut is_waiting, mut is_active, mut has_failed, mut has_init_failed) =
-            (false, false, false, false);
-        for &Container {
-            ref name,
-            is_init,
-            is_sidecar,
-            behaviour,
-            probe_delay,
-        } in &self.containers
-        {
-            let mut status = json!({ "name": name, "ready": false, "restartCount": 0 });
-            let blocks = is_init && (!is_sidecar || behaviour.lacks_image);
-            let start = if blocks { next_start.take() } else { next_start };
-            let exit = start.zip(behaviour.exit).map(|(start, (seconds, code))| {
-                // Even the shortest container is seen to run.
-                let seconds = i64::from(seconds).max((!is_init || code != 0).into());
-                (start + seconds, seconds, code)
-            });
-            status["state"] = match exit {
-                _ if start.is_none() || behaviour.lacks_image => {
-                    is_waiting = true;
-                    json!({ "waiting": { "reason": if start.is_none() { "PodInitializing" } else { "ImagePullBackOff" } } })
-                }
-                Some((end, seconds, _)) if end <= elapsed && behaviour.restarts => {
-                    // The first restart is immediate. The delay then doubles from 10 seconds to 5 minutes.
-                    let later = (0..self.max_restarts - 1).scan(end, |time, count| {
-                        *time += seconds + (10 << count).min(300);
-                        Some(*time)
-                    });
-                    changes.extend(later.clone().find(|time| *time > elapsed));
-                    status["restartCount"] = (1 + later.filter(|time| *time <= elapsed).count()).into();
-                    is_active = true;
-                    json!({ "waiting": { "reason": "CrashLoopBackOff" } })
-                }
-                Some((end, _, code)) if end <= elapsed => {
-                    has_failed |= code != 0;
-                    has_init_failed |= is_init && code != 0;
-                    next_start = if is_init && code == 0 {
-                        Some(end)
-                    } else {
-                        next_start
-                    };
-                    json!({ "terminated": { "exitCode": code, "reason": if code == 0 { "Completed" } else { "Error" } } })
-                }
-                _ => {
-                    changes.extend(exit.map(|exit| exit.0));
-                    is_active |= !is_sidecar;
-                    let first_probe = start
-                        .map(|start| start + probe_delay - head_start)
-                        .filter(|&time| probe_delay > 0 && time > elapsed);
-                    changes.extend(first_probe);
-                    awaits_probe |= first_probe.is_some();
-                    (status["ready"], status["started"]) =
-                        ((!blocks && first_probe.is_none()).into(), true.into());
-                    json!({ "running": {} })
-                }
-            };
-            statuses[usize::from(is_init)].push(status);
-        }
-        let phase = match (is_waiting, is_active, has_failed) {
-            _ if has_init_failed => PodPhase::Failed,
-            (true, ..) => PodPhase::Pending,
-            (_, true, _) => PodPhase::Running,
-            (.., true) => PodPhase::Failed,
-            _ => PodPhase::Succeeded,
-        };
-        let are_containers_ready = !awaits_probe && statuses[0].iter().all(|status| status["ready"] == true);
-        Report {
-            phase,
-            are_containers_ready,
-            statuses,
-            changes,
-        }
-    }
+    PodProgram::of(cx, pod).map_or(pods::phase(pod) == PodPhase::Pending, |program| {
+        program.becomes_ready()
+    })
 }
 
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
@@ -327,26 +113,33 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         return None;
     }
 
-    let planned_start = cx.pod_start_times.get(&pod.meta.uid).copied().flatten();
-    cx.wait_until(planned_start.unwrap_or(cx.now))?;
     let (fields, now) = (cx.fields(pod), cx.workload_time());
-    let lacks_image = program.containers.iter().any(|one| one.behaviour.lacks_image);
-    let is_initialized = cx.config.is_settling || facts.phase == PodPhase::Running || lacks_image;
-    let new_start = now + Duration::from_secs(-program.init_seconds() * i64::from(is_initialized));
+    let planned_start = cx.pod_start_times.get(&pod.meta.uid).copied();
+    let first_start = planned_start.filter(|_| !has_report(cx, pod)).unwrap_or(cx.now);
+    cx.wait_until(first_start + Duration(-program.lead()))?;
+    let lacks_image = program.lacks_image();
+    let new_start = if cx.config.is_settling || facts.phase == PodPhase::Running || lacks_image {
+        now + Duration(-program.init_time())
+    } else {
+        first_start.max(now)
+    };
     let start = fields["status"]["startedAt"]
         .as_i64()
         .filter(|_| !lacks_image)
         .map_or(new_start, Time);
     // The start delay counts towards the probes' delays, unless something else has held the containers back.
-    let is_on_time = planned_start.is_some_and(|planned| start <= planned + cx.config.latency.watch);
-    let head_start = if is_on_time { start_delay_seconds(cx) } else { 0 };
-    let report = program.report((now - start).0 / Duration::from_secs(1).0, head_start);
-    if let Some(&seconds) = report.changes.iter().min().filter(|_| !lacks_image) {
-        cx.wake_at(start + Duration::from_secs(seconds));
+    let latency = cx.config.latency;
+    let is_on_time = planned_start.is_some_and(|planned| start <= planned + latency.watch);
+    let head_start = latency.pod_start.filter(|_| is_on_time).unwrap_or_default();
+    let report = program.report((now - start).0, head_start.0);
+    if let Some(&time) = report.changes.iter().min().filter(|_| !lacks_image) {
+        cx.wake_at(start + Duration(time));
     }
 
+    // The field `status.failingProbe` exists only in the simulation.
     let status = json!({
         "startedAt": if lacks_image { json!(false) } else { json!(start.0) },
+        "failingProbe": program.failing_probe().filter(|_| report.phase != PodPhase::Pending),
         "containerStatuses": report.statuses[0], "initContainerStatuses": report.statuses[1],
     });
     let new_facts = reported_facts(

@@ -1,106 +1,55 @@
-//! Binds pending pods and marks them ready, standing in for both the scheduler and the kubelet.
+//! The writes with which the scheduler binds a pod, and with which a kubelet starts one whose containers just run.
 
-use crate::controllers::interface::SendRequest;
-use crate::model::{Cluster, Request, Target, Verb};
-use crate::object::{
-    ConditionStatus, Facts, List, Name, Object, ObjectKey, PodCondition, PodDetail, PodFacts, PodPhase, Time,
-};
-use alloc::boxed::Box;
+use crate::model::Cluster;
+use crate::object::{ConditionStatus, Facts, Name, Object, PodCondition, PodFacts, PodPhase, Time};
 use alloc::sync::Arc;
-use alloc::vec::Vec;
 
-/// The result of trying to start a pod.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum StartOutcome {
-    /// The pod is running, or no longer needs to be started.
-    Done,
-    /// No node accepts the pod.
-    Unschedulable,
-    /// The pod is bound to this node, whose kubelet is not responding.
-    NodeDown(Name),
-}
+/// The type of the condition that a binding adds.
+pub(crate) const SCHEDULED_CONDITION: &str = "PodScheduled";
 
 /// Returns whether a pod is pending, is not terminating, and has no Ready condition yet.
 pub(crate) fn needs_start(pod: &Object) -> bool {
-    let Facts::Pod(facts) = &pod.facts else {
-        return false;
+    matches!(&pod.facts, Facts::Pod(facts) if is_unstarted(facts)) && !pod.meta.is_deleting()
+}
+
+/// Whether the scheduler has bound the pod, and no kubelet has started it.
+pub(crate) fn is_starting(cluster: &Cluster, pod: &Object) -> bool {
+    let is_bound = |facts| {
+        cluster
+            .names
+            .find(SCHEDULED_CONDITION)
+            .is_some_and(|kind| has_condition(facts, kind))
     };
-    let has_ready_condition = facts
-        .detail
+    matches!(&pod.facts, Facts::Pod(facts) if is_unstarted(facts) && is_bound(facts))
+}
+
+fn is_unstarted(pod: &PodFacts) -> bool {
+    pod.phase == PodPhase::Pending && !has_condition(pod, Name::READY)
+}
+
+fn has_condition(pod: &PodFacts, kind: Name) -> bool {
+    pod.detail
         .as_ref()
-        .is_some_and(|detail| detail.condition(Name::READY).is_some());
-    facts.phase == PodPhase::Pending && !has_ready_condition && !pod.meta.is_deleting()
+        .is_some_and(|detail| detail.condition(kind).is_some())
 }
 
-/// Binds the pod and marks it running and ready. If the node's kubelet is not responding, the pod is only bound.
-pub(crate) fn start(
-    cluster: &Cluster,
-    key: ObjectKey,
-    uid: Name,
-    chosen_node: Option<Name>,
-    is_unresponsive: &dyn Fn(Name) -> bool,
-    now: Time,
-    send: SendRequest<'_>,
-) -> StartOutcome {
-    let target = Target::object(key, cluster.kinds.get(key.kind).preferred_api_version());
-    let response = send(Request {
-        target,
-        verb: Verb::Get,
-    });
-    let Some(pod) = response.as_object() else {
-        return StartOutcome::Done;
-    };
-    if pod.meta.uid != uid || !needs_start(pod) {
-        return StartOutcome::Done;
+/// The pod on this node, in this phase, and with a condition that has become true.
+pub(crate) fn advanced(pod: &Object, node: Name, phase: PodPhase, condition: Name, now: Time) -> Object {
+    let mut pod = pod.clone();
+    if let Facts::Pod(facts) = &mut pod.facts {
+        facts.node = node;
+        facts.phase = phase;
+        let detail = Arc::make_mut(facts.detail.get_or_insert_default());
+        let others = detail.conditions.iter().filter(|other| other.kind != condition);
+        let added = PodCondition {
+            kind: condition,
+            status: ConditionStatus::True,
+            reason: Name::EMPTY,
+            message: Name::EMPTY,
+            last_transition: Some(now.truncate_to_seconds()),
+            observed_generation: 0,
+        };
+        detail.conditions = others.copied().chain([added]).collect();
     }
-    let (Facts::Pod(facts), Some(ready_type)) = (&pod.facts, cluster.names.find("Ready")) else {
-        return StartOutcome::Done;
-    };
-    let node = match facts.node {
-        Name::EMPTY => chosen_node,
-        node => Some(node),
-    };
-    let Some(node) = node else {
-        return StartOutcome::Unschedulable;
-    };
-    let is_node_down = is_unresponsive(node);
-    let mut updated_facts = PodFacts {
-        node,
-        ..facts.clone()
-    };
-    if !is_node_down {
-        updated_facts.phase = PodPhase::Running;
-        updated_facts.detail = Some(Arc::new(with_ready_condition(facts, ready_type, now)));
-    }
-    if updated_facts != *facts {
-        send(Request {
-            target,
-            verb: Verb::UpdateStatus(Box::new(Object {
-                facts: Facts::Pod(updated_facts),
-                ..Object::clone(pod)
-            })),
-        });
-    }
-    if is_node_down {
-        StartOutcome::NodeDown(node)
-    } else {
-        StartOutcome::Done
-    }
-}
-
-fn with_ready_condition(facts: &PodFacts, ready_type: Name, now: Time) -> PodDetail {
-    let detail = facts.detail.as_deref().cloned().unwrap_or_default();
-    let mut conditions: Vec<PodCondition> = detail.conditions.to_vec();
-    conditions.push(PodCondition {
-        kind: ready_type,
-        status: ConditionStatus::True,
-        reason: Name::EMPTY,
-        message: Name::EMPTY,
-        last_transition: Some(now.truncate_to_seconds()),
-        observed_generation: 0,
-    });
-    PodDetail {
-        conditions: List::from(conditions),
-        ..detail
-    }
+    pod
 }

@@ -1,5 +1,6 @@
 //! The kubelet's part in graceful pod deletion.
 
+use super::pod_start::is_starting;
 use crate::controllers::interface::SendRequest;
 use crate::model::{Cluster, Config, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Facts, Name, Object, ObjectKey, Time};
@@ -9,8 +10,14 @@ use crate::object::{Duration, Facts, Name, Object, ObjectKey, Time};
 ///
 /// The kubelet uses the whole grace period, starting at `arrival_time`, when it receives the watch event. If
 /// `is_initial` is set, the pod was already terminating in the initial state, and the grace period ends at its
-/// `deletionTimestamp`.
-pub(crate) fn stop_time(pod: &Object, config: &Config, arrival_time: Time, is_initial: bool) -> Option<Time> {
+/// `deletionTimestamp`. A pod that has been bound but not started has no containers to wait for.
+pub(crate) fn stop_time(
+    cluster: &Cluster,
+    pod: &Object,
+    config: &Config,
+    arrival_time: Time,
+    is_initial: bool,
+) -> Option<Time> {
     let Facts::Pod(facts) = &pod.facts else {
         return None;
     };
@@ -23,6 +30,9 @@ pub(crate) fn stop_time(pod: &Object, config: &Config, arrival_time: Time, is_in
     }
     if is_initial {
         return Some(pod.meta.deletion_timestamp?.max(arrival_time));
+    }
+    if is_starting(cluster, pod) {
+        return Some(arrival_time);
     }
     Some(arrival_time + Duration::from_secs(pod.meta.deletion_grace_period_s?))
 }

@@ -2,9 +2,9 @@
 
 use crate::controllers::reconcile::references::{Purpose, is_missing_config_map, required_objects};
 use crate::controllers::reconcile::{ReconcileContext, kinds::*, placement, pods};
-use crate::controllers::storage::{disks, volumes};
+use crate::controllers::storage::{attachments, disks, volumes};
 use crate::controllers::workloads::controller_of;
-use crate::object::{Name, Object};
+use crate::object::{Name, Object, ObjectKey};
 use crate::scheduler;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -28,8 +28,14 @@ pub(crate) enum StartupBlocker {
     VolumeUnreachable,
     /// A volume is still attached to a node that is gone or unresponsive.
     VolumeAttached,
+    /// This pod, on another node, uses a volume that only one node can attach.
+    VolumeInUse(ObjectKey),
+    /// The pod's Node does not exist, so no kubelet starts it.
+    NodeMissing,
     /// A ConfigMap or Secret is gone.
     ConfigurationMissing,
+    /// A ConfigMap or Secret lacks a key.
+    KeyMissing,
     /// In the snapshot (a dump of a running cluster), no pod of the same template is ready.
     TemplateUnready {
         /// Whether the snapshot's pods of that template have a node.
@@ -37,16 +43,13 @@ pub(crate) enum StartupBlocker {
     },
 }
 
-impl StartupBlocker {
-    /// Whether the scheduler binds the pod to a node despite this blocker.
-    pub(crate) fn allows_binding(self) -> bool {
-        matches!(
-            self,
-            StartupBlocker::VolumeAttached
-                | StartupBlocker::ConfigurationMissing
-                | StartupBlocker::TemplateUnready { scheduled: true }
+/// Whether the scheduler looks for a node for the pod.
+pub(crate) fn can_be_bound(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    scheduler::is_schedulable(cx, pod)
+        && !matches!(
+            snapshot_blocker(cx, pod),
+            Some(StartupBlocker::VolumeUnreachable | StartupBlocker::TemplateUnready { scheduled: false })
         )
-    }
 }
 
 /// What keeps a pending pod from becoming ready.
@@ -54,17 +57,40 @@ pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Op
     if !scheduler::is_schedulable(cx, pod) {
         return Some(StartupBlocker::Unschedulable);
     }
-    let blocker = snapshot_blocker(cx, pod).or_else(|| {
-        // If a pod of a snapshot has started without an object, the snapshot has merely omitted that.
-        let mut required = required_objects(cx, pod, Some(Purpose::Startup)).into_iter();
-        required
-            .any(|(key, _)| cx.is_missing(key) && (cx.is_whole(pod) || cx.last_known(key).is_some()))
-            .then_some(StartupBlocker::ConfigurationMissing)
-    });
-    blocker.or_else(|| {
-        crate::controllers::storage::attachments::is_attached_to_dead_node(cx, pod)
-            .then_some(StartupBlocker::VolumeAttached)
-    })
+    if is_node_missing(cx, pod) {
+        return Some(StartupBlocker::NodeMissing);
+    }
+    if let Some(blocker) = snapshot_blocker(cx, pod) {
+        return Some(blocker);
+    }
+    // If a pod of a snapshot has started without an object, the snapshot has merely omitted that.
+    let mut required = required_objects(cx, pod, Some(Purpose::Startup)).into_iter();
+    if required.any(|(key, _)| cx.is_missing(key) && (cx.is_whole(pod) || cx.last_known(key).is_some())) {
+        Some(StartupBlocker::ConfigurationMissing)
+    } else if attachments::is_attached_to_dead_node(cx, pod) {
+        Some(StartupBlocker::VolumeAttached)
+    } else if let Some(holder) = attachments::holder_on_other_node(cx, pod) {
+        Some(StartupBlocker::VolumeInUse(holder.key()))
+    } else {
+        super::missing_key(cx, pod).map(|_| StartupBlocker::KeyMissing)
+    }
+}
+
+/// Whether the cluster has Nodes, and certainly not the one that the pod is bound to.
+pub(crate) fn is_node_missing(cx: &ReconcileContext<'_>, pod: &Object) -> bool {
+    let name = pods::node_name(pod);
+    let Some(key) = cx
+        .key(NODE, Name::EMPTY, name)
+        .filter(|&key| name != Name::EMPTY && cx.get(key).is_none())
+    else {
+        return false;
+    };
+    let is_listed = cx
+        .snapshot_gaps
+        .is_some_and(|gaps| gaps.listed.contains(&key.kind));
+    (is_listed || cx.known_absent_since(key).is_some())
+        && cx.list(NODE, None).next().is_some()
+        && cx.text(name) != scheduler::PLACEHOLDER_NODE
 }
 
 fn snapshot_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<StartupBlocker> {

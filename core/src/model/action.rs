@@ -139,8 +139,12 @@ pub enum Agent {
     Finalizer { key: ObjectKey, finalizer: Name },
     /// The API server's controller that deletes the custom resources of this terminating CustomResourceDefinition.
     CrdCleanup(ObjectKey),
-    /// The scheduler and kubelet that bind and start this pod.
+    /// The scheduler, which binds this pod to a node.
+    Scheduler(ObjectKey),
+    /// The kubelet that starts this pod.
     PodStart(ObjectKey),
+    /// The controller that counts the usage of this ResourceQuota again.
+    QuotaResync(ObjectKey),
 }
 
 /// An injected failure or change of the environment.

@@ -58,6 +58,9 @@ pub struct Config {
     pub zonal_volumes: Option<bool>,
     /// Whether the run prepares the first state of an applied cluster. Its containers start, but none exits.
     pub is_settling: bool,
+    /// Whether a pod is bound only when it starts. Only the runs that migrate stored data set this, because the Pod names
+    /// and the step numbers of earlier releases count writes.
+    pub binds_at_start: bool,
     /// Whether the StatefulSet and DaemonSet controllers have begun to manage the revisions of a snapshot.
     pub has_started_revisions: bool,
 }
@@ -94,7 +97,7 @@ pub struct Latency {
     pub watch: Duration,
     /// From a controller's request to the response.
     pub api: Duration,
-    /// From a pod's creation until it is bound and ready. The default is two seconds if the kubelets and a
+    /// From a pod's creation until its containers start. The default is two seconds if the kubelets and a
     /// controller that creates pods run. Otherwise, pods stay pending unless this is set.
     pub pod_start: Option<Duration>,
 }
@@ -124,6 +127,7 @@ impl Default for Config {
             has_zones: false,
             zonal_volumes: None,
             is_settling: false,
+            binds_at_start: false,
             has_started_revisions: false,
         }
     }

@@ -44,6 +44,7 @@ controller_ids! {
     TtlAfterFinished "ttl-after-finished",
     CronJob "cronjob",
     ResourceClaim "resourceclaim",
+    Autoscaler "horizontalpodautoscaling",
     // The rest cannot be selected.
     /// The operators that a forecast assumes to remove their finalizers.
     Operators "operators",

@@ -4,7 +4,7 @@ use super::decision::{Decision, ReferenceClass, ReferenceClassReason};
 use super::gc::{Identity, ResyncOutcome};
 use super::queue::{Item, QueueReason};
 use super::workloads::WorkloadEffect;
-use crate::object::{Duration, KindId, Object, OwnerReference, Time};
+use crate::object::{Duration, KindId, Name, Object, OwnerReference, Time};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -31,6 +31,7 @@ pub enum Actor {
     NamespaceController,
     /// The kubelet of a pod's node.
     Kubelet,
+    Scheduler,
     /// A controller that removes a custom finalizer (`finalizers` in a scenario file).
     FinalizerController,
     /// A [reconciler](crate::controllers) that has no variant of its own.
@@ -252,6 +253,8 @@ pub enum EventReason {
     MarkingForDeletion,
     /// Normal `TaintManagerEviction`: the pod's deletion is cancelled (EV-6).
     CancellingDeletion,
+    /// Normal `Scheduled`: the scheduler has bound the pod (CTL-53).
+    Scheduled { node: Name },
 }
 
 /// Collects the effects of a step. When collection is disabled, effects are not even constructed.
@@ -289,6 +292,15 @@ impl Effects {
     pub(crate) fn push_event(&mut self, event: Effect) {
         self.push(|| event.clone());
         self.events.push(event);
+    }
+
+    /// Gives the writes from this index on the rule that their sender has followed.
+    pub(crate) fn attribute_writes(&mut self, first: usize, followed: Rule) {
+        for effect in &mut self.list[first..] {
+            if let Effect::Written { rule, .. } = effect {
+                *rule = followed;
+            }
+        }
     }
 
     /// Removes and returns the collected effects.

@@ -71,6 +71,8 @@ pub struct GeneratedNames {
     pub(crate) next_indexes: Map<(KindId, Name, Name), u64>,
     /// See [`GeneratedPod::newer_writes`].
     pub(crate) newer_writes: u64,
+    /// The writes that [`GeneratedPod::resource_version`] leaves out.
+    pub(crate) stage_writes: u64,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -80,7 +82,7 @@ pub struct GeneratedPod {
     pub name: Name,
     /// The name of its Deployment, or else of its controller.
     pub workload: Name,
-    /// Its first resourceVersion.
+    /// Its first resourceVersion, if each earlier Pod had been bound and started in one write.
     pub resource_version: u64,
     /// How many of the writes before it were of a kind that the figures of release 0.1.2 did not make.
     pub newer_writes: u64,

@@ -8,6 +8,7 @@ mod condition_status;
 mod contents;
 mod deployment;
 mod discovery;
+mod duration;
 mod facts;
 mod fields;
 mod generated_names;
@@ -59,6 +60,7 @@ pub mod internal {
     pub use super::api_status::{Cause, CauseReason, Field, Reason, Status};
     pub use super::authorship::Authorship;
     pub use super::contents::{Contents, Manifest};
+    pub use super::duration::parse_duration;
     pub use super::fields::merge_fields;
     pub use super::generated_names::{GeneratedNames, Suffix};
     pub use super::namespace_condition::{

@@ -6,7 +6,7 @@ use super::pod_topology_spread::{Inclusion, PodTopologySpread};
 use super::{FilterFailure, MAX_SCORE, PREFERRED, node_resources, volume_binding};
 use crate::controllers::node_lifecycle::{names_if_comparison_operators_enabled, tolerates};
 use crate::controllers::reconcile::{ReconcileContext, json_array, placement, resources};
-use crate::object::{Facts, List, Name, Object, Taint, Toleration};
+use crate::object::{Facts, List, Name, Object, ObjectKey, Taint, Toleration};
 use alloc::sync::Arc;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -111,8 +111,8 @@ impl<'a> Cycle<'a> {
             .map(|place| indexes[place])
     }
 
-    /// Whether a node that lacks room for the pod has a pod of lower priority, which the real scheduler could preempt.
-    pub(crate) fn could_preempt(&self, cx: &mut ReconcileContext<'_>) -> bool {
+    /// The pods of lower priority on the nodes that lack room for the pod. The real scheduler could preempt them.
+    pub(crate) fn possible_victims(&self, cx: &mut ReconcileContext<'_>) -> Vec<ObjectKey> {
         let priority = resources::priority(cx, self.pod);
         let full_nodes = self
             .nodes
@@ -124,10 +124,17 @@ impl<'a> Cycle<'a> {
                 .list(crate::controllers::reconcile::references::PRIORITY_CLASS, None)
                 .next()
                 .is_some();
-        has_classes
-            && full_nodes
-                .flat_map(|(info, _)| &info.pods)
-                .any(|(other, _)| resources::priority(cx, other) < priority)
+        if !has_classes {
+            return Vec::new();
+        }
+        let others = full_nodes
+            .flat_map(|(info, _)| &info.pods)
+            .map(|(other, _)| other);
+        Vec::from_iter(
+            others
+                .filter(|other| resources::priority(cx, other) < priority)
+                .map(|other| other.key()),
+        )
     }
 }
 

@@ -20,7 +20,8 @@ pub(crate) enum Placement {
     Unschedulable {
         /// Whether the binding of another pod can change the result.
         depends_on_bindings: bool,
-        could_preempt: bool,
+        /// The pods that the real scheduler could preempt.
+        possible_victims: Vec<ObjectKey>,
     },
 }
 
@@ -69,7 +70,7 @@ impl Scheduler {
             return Placement::Unschedulable {
                 depends_on_bindings: failures
                     .any(|failure| matches!(failure, FilterFailure::Spread(_) | FilterFailure::PodAffinity)),
-                could_preempt: cycle.could_preempt(cx),
+                possible_victims: cycle.possible_victims(cx),
             };
         };
         // A DaemonSet's pod has no choice, so it takes no turn.

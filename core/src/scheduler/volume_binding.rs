@@ -23,11 +23,12 @@ pub(crate) struct PodVolumes<'a> {
     available_volumes: Vec<&'a Object>,
 }
 
-#[derive(Clone, Copy)]
 struct UnboundClaim<'a> {
     claim: &'a Object,
     bytes: Option<i64>,
     can_be_provisioned: bool,
+    /// The node selector for the nodes on which its class can provision a volume.
+    allowed_topologies: Value,
 }
 
 impl<'a> PodVolumes<'a> {
@@ -40,11 +41,14 @@ impl<'a> PodVolumes<'a> {
             };
             let volume = disks::volume_of(cx, claim);
             let stated = volume.map(|volume| disks::node_affinity(&cx.fields(volume)).clone());
-            selectors.extend(
-                stated
-                    .filter(Value::is_object)
-                    .or_else(|| disks::zone_selector(cx, claim, volume)),
-            );
+            match stated.filter(Value::is_object) {
+                Some(selector) => selectors.push(selector),
+                None => {
+                    selectors.extend(disks::first_pod_selector(cx, claim, volume));
+                    selectors
+                        .extend(volume.and_then(|volume| disks::allowed_topologies(cx, claim, Some(volume))));
+                }
+            }
             labels.extend(volume.into_iter().flat_map(disks::topology_labels));
             if volume.is_none()
                 && unbound_claims
@@ -59,6 +63,7 @@ impl<'a> PodVolumes<'a> {
                         &cx.fields(claim)["spec"]["resources"]["requests"]["storage"],
                     ),
                     can_be_provisioned: class["provisioner"] != NO_PROVISIONER,
+                    allowed_topologies: disks::allowed_topologies(cx, claim, None).unwrap_or_default(),
                 });
             }
         }
@@ -115,7 +120,8 @@ impl<'a> PodVolumes<'a> {
                     candidates.retain(|other| other.key() != volume.key());
                     bindings.push((unbound.claim, volume));
                 }
-                None if unbound.can_be_provisioned => {}
+                None if unbound.can_be_provisioned
+                    && matches_node_selector(cx, &unbound.allowed_topologies, node) => {}
                 _ => return Err(FilterFailure::VolumeBinding(unbound.claim.meta.name)),
             }
         }

@@ -39,8 +39,6 @@ pub enum ZoneSpread {
     Rollout,
     /// A required affinity ties its pods to others.
     Affinity,
-    /// Another scheduler places its pods, and need not obey these filters.
-    Scheduler,
 }
 
 /// `pods` are the active pods of a workload. The question is asked for `count` pods like them. `max_surge` is that
@@ -78,13 +76,7 @@ pub(crate) fn zone_spread(
                 && (zone_count - 1) * (count - pods::count_or(&constraint["maxSkew"], 1)) <= surge
         };
         let has_repulsion = !json_array(&rules.affinity["podAntiAffinity"][REQUIRED]).is_empty();
-        if !matches!(
-            json_str(&cx.fields(last)["spec"]["schedulerName"]),
-            "" | "default-scheduler"
-        ) {
-            ZoneSpread::Scheduler
-        } else if surge > 0 && !has_repulsion && json_array(&rules.spread_constraints).iter().all(is_balanced)
-        {
+        if surge > 0 && !has_repulsion && json_array(&rules.spread_constraints).iter().all(is_balanced) {
             ZoneSpread::Rollout
         } else {
             ZoneSpread::Required

@@ -3,13 +3,13 @@
 use super::{
     Action, Actor, Agent, Call, Effect, Effects, Fault, InformerId, Rejected, Rule, Step, Watcher, World,
 };
-use crate::kubelet::startup::StartupBlocker;
-use crate::kubelet::{containers, startup};
-use crate::model::{ControllerId, GraphChange, NodeEffect, Request, Response};
-use crate::object::{Name, Time};
-use crate::sim::agents::{Awaited, StartConstraints};
+use crate::controllers::interface::SendRequest;
+use crate::controllers::{crd_cleanup, finalizer_controller};
+use crate::kubelet::pod_stop;
+use crate::model::{Cluster, ControllerId, GraphChange, NodeEffect, Request, Response};
+use crate::object::Time;
+use crate::sim::agents::Awaited;
 use alloc::boxed::Box;
-use alloc::vec::Vec;
 
 impl World {
     /// Applies an action as one simulation step, and returns that step with its [`Effect`]s: the records of what
@@ -116,14 +116,15 @@ impl World {
 
     /// Sends a request to the API server and publishes the resulting watch events.
     pub(super) fn call(&mut self, actor: Actor, request: Request, effects: &mut Effects) -> Response {
-        let rejection = self
-            .admission_rejection(actor, &request, effects)
-            .or_else(|| self.quota_rejection(&request));
-        let response = rejection.unwrap_or_else(|| {
-            self.api
-                .handle(&mut self.cluster, self.now, actor, &request, effects)
-        });
+        let admitted = self.admit(&request, None);
+        let response = match &admitted {
+            Ok(_) => self
+                .api
+                .handle(&mut self.cluster, self.now, actor, &request, effects),
+            Err(refusal) => refusal.clone(),
+        };
         self.finish_call(actor, request, &response, effects);
+        self.store_admitted(&response, admitted.unwrap_or_default());
         response
     }
 
@@ -223,105 +224,49 @@ impl World {
         Ok(())
     }
 
-    /// Runs one step of an [`Agent`], an actor that a timer wakes: a kubelet that starts or terminates a pod, a
-    /// controller that removes a finalizer, or the cleanup of a CustomResourceDefinition.
+    /// Runs one step of an [`Agent`], an actor that a timer wakes.
     fn wake_agent(&mut self, agent: Agent, effects: &mut Effects) -> Result<(), Rejected> {
-        if !self
-            .controllers
-            .agents
-            .ready(self.now)
-            .any(|ready_agent| ready_agent == agent)
-        {
-            return Err(Rejected::AgentIdle);
-        }
-        if let Agent::Kubelet(pod) = agent
-            && let Some(node) = self.unresponsive_node_of(&pod)
-        {
-            self.controllers.agents.suspend(agent, Awaited::Node(node));
-            effects.push(|| Effect::Nodes {
-                effect: NodeEffect::KubeletSilent {
-                    node,
-                    namespace: pod.namespace,
-                    name: pod.name,
-                },
-                rule: Rule("API-13"),
-            });
-            return Ok(());
-        }
-        if let Agent::PodStart(pod) = agent
-            && !self.controllers.reconcilers.abandoned_disks.is_empty()
-        {
-            // A pod that waits for a detach is both suspended and has a timer.
-            self.controllers.agents.forget_suspended_start(pod);
-        }
-        let (startup_blocker, is_only_bound) = match agent {
-            Agent::PodStart(key) => self.with_reconcile_context(|cx| {
-                let blocker = cx.get(key).and_then(|pod| startup::startup_blocker(cx, pod));
-                (
-                    blocker,
-                    blocker.is_some() || cx.get(key).is_some_and(|pod| containers::is_managed(cx, pod)),
-                )
-            }),
-            _ => (None, false),
-        };
-        let placement = match startup_blocker {
-            Some(blocker) if !blocker.allows_binding() => Err(Awaited::Schedulable),
-            _ => self.place(agent),
-        };
-        let delayed_start = self.record_placement(agent, &placement);
-        let is_only_bound = is_only_bound || delayed_start.is_some();
-        let constraints = match placement {
-            Ok(node) => StartConstraints {
-                awaits_volume: startup_blocker == Some(StartupBlocker::VolumeAttached),
-                delayed_start,
-                node,
-            },
-            Err(awaited) => {
-                self.controllers.agents.suspend(agent, awaited);
-                return Ok(());
-            }
-        };
-        let actor = match agent {
-            Agent::Kubelet(_) => Actor::Kubelet,
-            Agent::Finalizer { .. } => Actor::FinalizerController,
-            Agent::CrdCleanup(_) => Actor::CrdCleanup,
-            Agent::PodStart(_) => Actor::Kubelet,
-        };
-        // Move the agents out of `self`, which the closure borrows. The agents observe their own writes after they are
-        // moved back.
-        let mut agents = core::mem::take(&mut self.controllers.agents);
-        let cluster = self.cluster.clone();
-        let mut events = Vec::new();
-        let (nodes, config) = (self.controllers.nodes.as_deref(), &*self.config);
-        // With an unresponsive kubelet, the pod is bound but not marked ready.
-        let is_unresponsive =
-            |node: Name| is_only_bound || super::nodes::is_kubelet_unresponsive(nodes, config, node);
-        agents.wake(
-            &cluster,
-            agent,
-            self.now,
-            &is_unresponsive,
-            constraints,
-            &mut |request| {
-                let response = self
-                    .api
-                    .handle(&mut self.cluster, self.now, actor, &request, effects);
-                events.extend(self.api.take_watch_events());
-                effects.push(|| {
-                    Effect::Call(Box::new(Call {
-                        by: actor,
-                        request,
-                        response: response.clone(),
-                        injected: false,
-                    }))
+        let agents = &mut self.controllers.agents;
+        agents
+            .due(agent)
+            .filter(|due| *due <= self.now)
+            .ok_or(Rejected::AgentIdle)?;
+        let uid = agents.take_timer(agent).unwrap_or_default();
+        match agent {
+            Agent::Scheduler(pod) => self.schedule_pod(pod, uid, effects),
+            Agent::PodStart(pod) => self.start_pod(pod, uid, effects),
+            Agent::QuotaResync(_) => self.retry_refused_pods(),
+            Agent::Kubelet(pod) if let Some(node) = self.unresponsive_node_of(&pod) => {
+                self.controllers.agents.suspend(agent, uid, Awaited::Node(node));
+                effects.push(|| Effect::Nodes {
+                    effect: NodeEffect::KubeletSilent {
+                        node,
+                        namespace: pod.namespace,
+                        name: pod.name,
+                    },
+                    rule: Rule("API-13"),
                 });
-                response
-            },
-        );
-        self.controllers.agents = agents;
-        self.publish_events(&events);
-        self.retry_after_detach(agent);
+            }
+            Agent::Kubelet(pod) => self.act_as(Actor::Kubelet, effects, &|cluster, send| {
+                pod_stop::confirm_deletion(cluster, pod, uid, send);
+            }),
+            Agent::Finalizer { key, finalizer } => {
+                self.act_as(Actor::FinalizerController, effects, &|cluster, send| {
+                    finalizer_controller::remove_finalizer(cluster, key, uid, finalizer, send);
+                })
+            }
+            Agent::CrdCleanup(crd) => self.act_as(Actor::CrdCleanup, effects, &|cluster, send| {
+                crd_cleanup::clean_up_crd(cluster, crd, send);
+            }),
+        }
         Ok(())
+    }
+
+    /// Lets `act` send requests as `actor`.
+    fn act_as(&mut self, actor: Actor, effects: &mut Effects, act: &dyn Fn(&Cluster, SendRequest<'_>)) {
+        act(&self.cluster.clone(), &mut |request| {
+            self.call(actor, request, effects)
+        });
     }
 
     fn move_clock(&mut self, time: Time, effects: &mut Effects) {

@@ -94,20 +94,12 @@ impl World {
             Some(Ok(write)) => write,
             None => Write::default(),
         };
-        if let Some(response) = self.quota_rejection(&request) {
-            return self.finish_call(Actor::Client, request, &response, effects);
-        }
+        let admitted = match self.admit(&request, write.manifest.as_ref().map(|manifest| &*manifest.0)) {
+            Ok(admitted) => admitted,
+            Err(response) => return self.finish_call(Actor::Client, request, &response, effects),
+        };
         let fields_json = write.changed_fields.or(request_fields);
         let fields_json = fields_json.and_then(|fields_json| self.fields_after(&request, fields_json));
-        let created_key = match &request.verb {
-            Verb::Create(create) => Some(ObjectKey {
-                name: create.object.meta.name,
-                ..request.target.key()
-            }),
-            _ => None,
-        };
-        let is_recreated =
-            created_key.is_some_and(|key| self.controllers.reconcilers.fields_json(key).is_some());
         let (cluster, facts) = (&mut self.cluster, write.facts.as_ref());
         let response =
             (self.api).handle_with_facts(cluster, self.now, Actor::Client, &request, facts, effects);
@@ -115,6 +107,7 @@ impl World {
         self.store_fields(&response, fields_json, effects);
         if let Some(object) = response.as_object() {
             self.store_write(object, write);
+            self.store_admitted(&response, admitted);
             self.recognise_revisions(object);
             self.note_gaps(object);
         }
@@ -123,11 +116,9 @@ impl World {
         self.controllers
             .agents
             .resume_bound_pods(&self.cluster.names, self.now);
-        // The new object may be a missing dependency of pods that were rejected or cannot start.
-        if is_recreated || created_key.is_some() && self.config.is_snapshot() {
-            let (controllers, mut cx) = self.controllers_and_context(effects);
-            controllers.reconcilers.requeue_rejected_workloads(&mut cx);
-        }
+        // It may also have removed what made admission control refuse a pod.
+        let (controllers, mut cx) = self.controllers_and_context(effects);
+        controllers.reconcilers.requeue_rejected_workloads(&mut cx);
     }
 
     /// Gives a new pod, ReplicaSet or ControllerRevision the manifest of its controller, and forgets that of a removed object.

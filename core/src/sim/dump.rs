@@ -10,7 +10,7 @@ use crate::controllers::kinds::{CLAIM, DAEMON_SET, NODE, POD};
 use crate::controllers::node_lifecycle::Nodes;
 use crate::controllers::reconcile::{placement, pods};
 use crate::controllers::storage::volume_matching;
-use crate::model::{Agent, Change, Knowledge, Request, Verb, WatchEvent};
+use crate::model::{Change, Knowledge, Request, Verb, WatchEvent};
 use crate::object::{ConditionStatus, Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time};
 use crate::scheduler::Cycle;
 use crate::sim::agents::Awaited;
@@ -108,13 +108,8 @@ impl World {
     }
 
     fn await_room(&mut self, pod: &Object) {
-        let agent = Agent::PodStart(pod.key());
-        self.controllers.agents.set_timer(agent, self.now, pod.meta.uid);
-        let placement = self.place(agent).and(Err(Awaited::Schedulable));
-        self.record_placement(agent, &placement);
-        if let Err(awaited) = placement {
-            self.controllers.agents.suspend(agent, awaited);
-        }
+        let awaited = self.place(pod).err().unwrap_or(Awaited::Schedulable);
+        self.await_node(pod, awaited);
         if let Knowledge::Partial(gaps) = &mut Arc::make_mut(&mut self.config).knowledge
             && let Some(owner) = crate::controllers::workloads::controller_of(pod)
             && let Some(samples) = Arc::make_mut(gaps)

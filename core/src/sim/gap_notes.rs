@@ -2,24 +2,23 @@
 
 use super::World;
 use super::client::Unsimulated;
-use super::quota::QUOTA;
 use crate::controllers::admission::refusal::counts_only_pods;
-use crate::controllers::kinds::{CLAIM, JOB, NAMESPACE, NODE, POD, REPLICA_SET, REVISION};
+use crate::controllers::admission::{LIMIT_RANGE, QUOTA};
+use crate::controllers::kinds::{CLAIM, JOB, NODE, POD, REPLICA_SET, REVISION};
 use crate::controllers::reconcile::pods;
-use crate::controllers::reconcile::references::{Purpose, WORKLOAD_KINDS, required_objects};
+use crate::controllers::reconcile::references::{Purpose, WORKLOAD_KINDS, pod_template, required_objects};
 use crate::controllers::storage::volume_matching::STORAGE_CLASS;
 use crate::controllers::storage::volumes;
 use crate::controllers::workloads::controller_of;
 use crate::controllers::{GroupKind, ReconcileContext};
 use crate::object::{Facts, KindId, Name, Object, PodPhase};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 const ADMISSION_GROUP: &str = "admissionregistration.k8s.io";
 /// The kinds that can refuse or change a workload's pods, and that are not simulated in full.
-const POLICY_KINDS: [GroupKind; 6] = [
+const POLICY_KINDS: [GroupKind; 4] = [
     QUOTA,
-    ("", "LimitRange"),
-    ("autoscaling", "HorizontalPodAutoscaler"),
     (ADMISSION_GROUP, "MutatingWebhookConfiguration"),
     (ADMISSION_GROUP, "ValidatingAdmissionPolicyBinding"),
     (ADMISSION_GROUP, "ValidatingWebhookConfiguration"),
@@ -69,25 +68,15 @@ fn policies(cx: &mut ReconcileContext<'_>, workload: &Object) -> Vec<Gap> {
             .list(kind, (kind.0 != ADMISSION_GROUP).then_some(namespace))
             .find(|policy| {
                 let fields = cx.fields(policy);
-                let target = fields["spec"]["scaleTargetRef"]["name"].as_str();
                 // A quota can count pods that the snapshot lacks.
                 let used = fields["status"]["used"]["pods"]
                     .as_str()
                     .and_then(|count| count.parse().ok());
                 let is_enforced = counts_only_pods(&fields)
                     && used <= Some(cx.list_including_deleted(POD, Some(namespace)).count());
-                cx.is_from_snapshot(policy)
-                    && !is_enforced
-                    && target.is_none_or(|name| name == cx.text(workload.meta.name))
+                cx.is_from_snapshot(policy) && !is_enforced
             });
         gaps.extend(found.map(|policy| ("policy", policy.kind)));
-    }
-    let namespace = cx
-        .key(NAMESPACE, Name::EMPTY, namespace)
-        .and_then(|key| cx.get(key));
-    let level = namespace.and_then(|namespace| cx.label(namespace, "pod-security.kubernetes.io/enforce"));
-    if cx.is_whole(workload) && level.is_some_and(|level| level != "privileged") {
-        gaps.push(("security", workload.kind));
     }
     gaps
 }
@@ -110,6 +99,21 @@ fn workload_gaps(cx: &mut ReconcileContext<'_>, workload: &Object) -> Vec<Gap> {
         let unknown = required.filter(|&(key, _)| cx.get(key).is_none() && !cx.is_missing(key));
         gaps.extend(unknown.map(|(key, _)| ("absent", key.kind)));
     }
+    if cx.list(QUOTA, Some(workload.meta.namespace)).next().is_some() {
+        // A LimitRange could supply the requests that the quota needs.
+        gaps.extend(unknown_kind(cx, LIMIT_RANGE));
+    }
+    let fields = cx.fields(workload);
+    let node = pod_template(&fields).unwrap_or(&fields)["spec"]["nodeName"].as_str();
+    let node = node
+        .or(Some(cx.text(pods::node_name(workload))))
+        .filter(|name| !name.is_empty())
+        .map(String::from);
+    let node = node.and_then(|name| cx.key_named(NODE, Name::EMPTY, &name));
+    gaps.extend(
+        node.filter(|&key| cx.get(key).is_none())
+            .map(|key| ("absent", key.kind)),
+    );
     gaps.extend(revision_gap(cx, workload));
     gaps
 }

@@ -57,6 +57,18 @@ impl Manager {
         ]
     }
 
+    /// All but the agents and the reconcilers.
+    pub(crate) fn with_own_queues(&self) -> [&dyn Controller; 6] {
+        [
+            &self.gc,
+            &self.workloads,
+            &self.namespaces,
+            &self.nodes,
+            &self.drains,
+            &self.memory_managers,
+        ]
+    }
+
     pub(crate) fn all_mut(&mut self) -> [&mut dyn Controller; 8] {
         [
             &mut self.gc,

@@ -1,5 +1,7 @@
 //! The simulation driver: the [`World`], its schedules and its [`History`].
 
+#[doc(hidden)]
+pub mod admission;
 mod agents;
 mod apply;
 #[doc(hidden)]
@@ -18,11 +20,13 @@ mod manager;
 mod metrics;
 mod monitors;
 mod nodes;
+mod pod_queries;
 mod pod_start;
-mod quota;
+mod reached;
 mod reconcile;
 mod revisions;
 mod schedule;
+mod scheduled_jobs;
 mod system_namespaces;
 mod throttle;
 #[doc(hidden)]

@@ -4,8 +4,8 @@
 use super::{Actor, ControllerId, Effect, Effects, Gaps, World};
 use crate::Set;
 use crate::controllers::{Plan, ReconcileContext, kinds};
-use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
-use crate::object::{DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason};
+use crate::model::{Change, Response, Verb, WatchEvent};
+use crate::object::{DiscoveryFailure, GroupError, GroupFailure, Manifest, Name, Object, ObjectKey};
 use crate::sim::agents::Awaited;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -29,7 +29,8 @@ impl World {
         self.parse_fields(self.fields_json(object))
     }
 
-    pub(super) fn fields_json(&self, object: &Object) -> Name {
+    #[doc(hidden)]
+    pub fn fields_json(&self, object: &Object) -> Name {
         let current_json = self.controllers.reconcilers.fields_json(object.key());
         let loaded_json = self.cluster.contents.fields_json(object.meta.uid);
         current_json.or(loaded_json).unwrap_or_default()
@@ -73,35 +74,6 @@ impl World {
     pub(super) fn schedule_reconcilers(&mut self, effects: &mut Effects) {
         let (controllers, mut cx) = self.controllers_and_context(effects);
         controllers.reconcilers.schedule(&mut cx);
-    }
-
-    /// In a world that started from a snapshot, returns the Forbidden response to a controller's request to create a
-    /// pod that admission control refuses. Other worlds skip this check, because a scenario need not define objects
-    /// such as ServiceAccounts.
-    pub(super) fn admission_rejection(
-        &mut self,
-        actor: Actor,
-        request: &Request,
-        effects: &mut Effects,
-    ) -> Option<Response> {
-        let Verb::Create(create) = &request.verb else {
-            return None;
-        };
-        if !self.config.is_snapshot()
-            || actor == Actor::Client
-            || !matches!(create.object.facts, Facts::Pod(_))
-        {
-            return None;
-        }
-        let (controllers, mut cx) = self.controllers_and_context(effects);
-        let message = controllers
-            .reconcilers
-            .admission_rejection(&create.object, &mut cx)?;
-        let mut response = Response::failure(Reason::Forbidden);
-        if let Body::Status(status) = &mut response.body {
-            status.message = message;
-        }
-        Some(response)
     }
 
     /// If the response is an object, stores `fields_json` as its [`World::fields`].
@@ -166,10 +138,29 @@ impl World {
                 }
             }
         }
-        for write in plan.writes {
+        if let Some((field, object)) = plan.unsimulated.zip(synced_object.as_ref()) {
+            self.note_reached(object.key(), field);
+        }
+        for mut write in plan.writes {
             let mut write_effects = Effects::default();
+            // Admission control finds the spec of a pod in its controller.
+            if let Verb::Create(create) = &mut write.request.verb
+                && self.cluster.is_kind(create.object.kind, kinds::CLAIM)
+            {
+                create.fields_json = write.fields_json;
+            }
             let response = self.call(actor, write.request, &mut write_effects);
             self.store_fields(&response, write.fields_json, &mut write_effects);
+            if let Some((object, json)) = response.as_object().zip(write.manifest) {
+                let fields_json = self.fields_json(object);
+                let manifest = Manifest {
+                    json,
+                    is_whole: true,
+                    is_inherited: false,
+                    fields_json,
+                };
+                Arc::make_mut(&mut self.manifests).insert(object.meta.uid, manifest);
+            }
             for mut effect in write_effects.take() {
                 if let Effect::Written {
                     rule,

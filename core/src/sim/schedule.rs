@@ -83,15 +83,13 @@ impl World {
     }
 
     /// Whether nothing will change any more: no work is in progress, no timer is pending, and every requeued item has
-    /// been retried without effect since the last change.
+    /// been retried without effect since the last change. The future firings of CronJobs do not count.
     pub fn is_quiescent(&self) -> bool {
         let is_futile = |item: &Item| self.futile_attempts.contains(&self.attempt_key(item));
         self.is_settled()
             && !self.awaits_discovery()
-            && self
-                .controllers
-                .all()
-                .iter()
+            && self.has_only_background_timers()
+            && (self.controllers.with_own_queues().iter())
                 .all(|controller| controller.is_quiescent(self.now, &is_futile))
     }
 }

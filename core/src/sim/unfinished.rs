@@ -55,6 +55,10 @@ pub enum PendingReason {
     VolumeUnreachable,
     /// A volume is still attached to a node that is gone or unresponsive.
     VolumeAttached,
+    /// This pod, on another node, uses a volume that only one node can attach.
+    VolumeInUse(ObjectKey),
+    NodeMissing,
+    KeyMissing,
     /// No node has room for the pod's requests.
     NoRoom,
     AntiAffinity,
@@ -109,14 +113,23 @@ impl World {
 
     /// The pods that the scheduler or a kubelet has tried and failed to start. Takes no step.
     pub fn pending_pods(&self) -> Vec<(ObjectKey, PendingReason)> {
-        let blocked_pods = self.api().objects().filter(|pod| {
-            pods::phase(pod) == PodPhase::Pending && !pod.meta.is_deleting() && self.is_start_blocked(pod)
-        });
+        let blocked_pods = self.api().objects().filter(|pod| self.is_left_pending(pod));
         self.clone().with_reconcile_context(|cx| {
             blocked_pods
                 .map(|pod| (pod.key(), pending_reason(cx, pod)))
                 .collect()
         })
+    }
+
+    /// Like [`World::pending_pods`] for one pod, even if its kubelet has yet to try it. Takes no step.
+    #[doc(hidden)]
+    pub fn pending_reason(&self, pod: &Object) -> Option<PendingReason> {
+        (self.is_left_pending(pod) || self.is_with_kubelet(pod))
+            .then(|| self.clone().with_reconcile_context(|cx| pending_reason(cx, pod)))
+    }
+
+    fn is_left_pending(&self, pod: &Object) -> bool {
+        pods::phase(pod) == PodPhase::Pending && !pod.meta.is_deleting() && self.is_start_blocked(pod)
     }
 
     /// The number of nodes that should run a pod of a DaemonSet. Takes no step.
@@ -277,6 +290,9 @@ fn pending_reason(cx: &mut ReconcileContext<'_>, pod: &Object) -> PendingReason 
         Some(StartupBlocker::VolumeAttached) => PendingReason::VolumeAttached,
         Some(StartupBlocker::VolumeUnreachable) => PendingReason::VolumeUnreachable,
         Some(StartupBlocker::ConfigurationMissing) => PendingReason::ConfigurationMissing,
-        Some(_) => PendingReason::Other,
+        Some(StartupBlocker::VolumeInUse(holder)) => PendingReason::VolumeInUse(holder),
+        Some(StartupBlocker::NodeMissing) => PendingReason::NodeMissing,
+        Some(StartupBlocker::KeyMissing) => PendingReason::KeyMissing,
+        Some(StartupBlocker::TemplateUnready { .. }) => PendingReason::Other,
     }
 }

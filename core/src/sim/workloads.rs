@@ -2,7 +2,6 @@
 
 use super::{Fault, InformerId, Watcher, World};
 use crate::object::KindId;
-use crate::scheduler::PLACEHOLDER_NODE;
 use crate::versions::Switch;
 use alloc::sync::Arc;
 
@@ -13,14 +12,6 @@ impl World {
             self.api.ensure_nonzero_version();
         }
         self.mark_workloads_synced();
-        if self.config.latency.pod_start.is_some() {
-            // Intern the strings that are needed to start pods.
-            for text in [PLACEHOLDER_NODE, "Ready"] {
-                if self.cluster.names.find(text).is_none() {
-                    Arc::make_mut(&mut self.cluster.names).intern(text);
-                }
-            }
-        }
     }
 
     /// Records that the workload informers have synced up to the latest resourceVersion (RS-30).

@@ -56,6 +56,10 @@ pub struct World {
     /// The manifests that were written or inherited during the run, by UID.
     pub(super) manifests: Arc<crate::Map<Name, crate::object::Manifest>>,
     pub(super) run_notes: Arc<Vec<super::client::RunNote>>,
+    /// See [`World::has_refused_pods`].
+    pub(super) has_refused_pods: bool,
+    /// See [`World::reached`].
+    pub(super) reached: Arc<crate::Map<crate::object::ObjectKey, &'static str>>,
     /// See [`World::set_node_reader`].
     pub(super) node_reader: Option<super::dump::NodeReader>,
 }
@@ -104,6 +108,8 @@ impl World {
             event_log: EventLog::default(),
             manifests: Arc::default(),
             run_notes: Arc::default(),
+            has_refused_pods: false,
+            reached: Arc::default(),
             node_reader: None,
             busy_until: BTreeMap::new(),
             futile_attempts: Set::default(),
@@ -266,6 +272,9 @@ impl World {
         self.for_each_controller(&mut Effects::off(), |controller, cx| {
             controller.on_write(event, is_initial, cx)
         });
+        if event.change == Change::Added {
+            self.record_start_time(&event.object);
+        }
     }
 
     /// The time of the last write to storage, excluding heartbeats.

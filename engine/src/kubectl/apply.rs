@@ -155,12 +155,17 @@ fn create(client: &mut Client<'_>, kind: KindId, manifest: &Value) -> Result {
     }
 }
 
-/// Sends a whole manifest with the scenario action `verb`.
-pub(super) fn write(client: &mut Client<'_>, verb: &str, kind: KindId, manifest: &Value) -> Result {
+/// Checks the fields of a whole manifest for the scenario action `verb`.
+pub(super) fn validate(client: &mut Client<'_>, verb: &str, manifest: &Value) -> Result {
     // The manifest of an object from a dump or a lesson can lack required fields, and may be sent back as it is.
     let is_own =
         client.cluster().is_applied() || manifest["metadata"]["uid"].is_null() && !client.has_file_input;
-    review::validate(client, manifest, verb == "create" && is_own)?;
+    review::validate(client, manifest, verb == "create" && is_own)
+}
+
+/// Sends a whole manifest with the scenario action `verb`.
+pub(super) fn write(client: &mut Client<'_>, verb: &str, kind: KindId, manifest: &Value) -> Result {
+    validate(client, verb, manifest)?;
     if client.cluster().kinds.get(kind).is_namespaced() {
         review::require_namespace(client, manifest)?;
     }

@@ -6,12 +6,11 @@ use kubeloupe_formats::text::Lang;
 use lexopt::{Arg, Parser};
 
 /// The commands that need more than the control plane, each with a command that helps instead.
-const UNSIMULATED: [(&str, &str); 7] = [
+const UNSIMULATED: [(&str, &str); 6] = [
     ("logs exec attach cp debug port-forward", "describe pod NAME"),
     ("top", "describe node NAME"),
     ("explain", "get TYPE NAME -o yaml"),
     ("diff kustomize", "apply --dry-run=server -f -"),
-    ("autoscale", "scale TYPE NAME --replicas=N"),
     ("api-versions auth certificate", "api-resources"),
     ("cluster-info version completion plugin", "get nodes"),
 ];
@@ -48,16 +47,17 @@ pub(super) enum Verb {
     ApiResources,
     SetResources,
     Config,
+    Autoscale,
 }
 
 use Verb::{
-    Annotate, ApiResources, Apply, Config, Cordon, Create, Delete, Describe, Drain, Edit, Events, Expose,
-    Get, History, Label, Patch, Pause, Replace, Restart, Resume, Run, Scale, SetEnv, SetImage, SetResources,
-    Status, Taint, Uncordon, Undo, Wait,
+    Annotate, ApiResources, Apply, Autoscale, Config, Cordon, Create, Delete, Describe, Drain, Edit, Events,
+    Expose, Get, History, Label, Patch, Pause, Replace, Restart, Resume, Run, Scale, SetEnv, SetImage,
+    SetResources, Status, Taint, Uncordon, Undo, Wait,
 };
 
 impl Verb {
-    pub(super) const ALL: [Verb; 30] = [
+    pub(super) const ALL: [Verb; 31] = [
         Get,
         Describe,
         Events,
@@ -66,6 +66,7 @@ impl Verb {
         Patch,
         Apply,
         Scale,
+        Autoscale,
         Label,
         Annotate,
         Taint,
@@ -102,6 +103,7 @@ impl Verb {
             }
             Patch => "patch TYPE NAME [--type=strategic|merge|json] -p 'JSON'",
             Scale => "scale TYPE NAME --replicas=N",
+            Autoscale => "autoscale TYPE NAME [--min=N] --max=N [--cpu=PERCENT%]",
             Label => "label TYPE NAME KEY=VALUE|KEY- [--overwrite]",
             Annotate => "annotate TYPE NAME KEY=VALUE|KEY- [--overwrite]",
             Taint => "taint node NAME KEY=VALUE:EFFECT|KEY- [--overwrite]",
@@ -127,7 +129,7 @@ impl Verb {
             Create => "create -f FILE|-, or create TYPE NAME",
             Edit => "edit TYPE NAME",
             Apply => "apply -f FILE|-",
-            Replace => "replace -f FILE|-",
+            Replace => "replace -f FILE|- [--force]",
             Run => "run NAME --image=IMAGE [--labels=KEY=VALUE]",
             Expose => "expose TYPE NAME [--port=N] [--target-port=N] [--name=NAME] [--type=TYPE]",
             Wait => "wait TYPE NAME --for=delete|condition=NAME [--timeout=DURATION]",
@@ -190,14 +192,24 @@ const fn flag(long: &'static str, short: Option<char>, value_type: FlagType, ver
 }
 
 const FLAGS: &[Flag] = &[
-    flag("cascade", None, FlagType::Optional("background"), &[Delete]),
-    flag("force", None, FlagType::Bool, &[Delete, Drain]),
-    flag("grace-period", None, FlagType::Integer, &[Delete, Drain]),
+    flag(
+        "cascade",
+        None,
+        FlagType::Optional("background"),
+        &[Delete, Replace],
+    ),
+    flag("force", None, FlagType::Bool, &[Delete, Drain, Replace]),
+    flag("grace-period", None, FlagType::Integer, &[Delete, Drain, Replace]),
     flag("ignore-daemonsets", None, FlagType::Bool, &[Drain]),
     flag("delete-emptydir-data", None, FlagType::Bool, &[Drain]),
     flag("disable-eviction", None, FlagType::Bool, &[Drain]),
     flag("pod-selector", None, FlagType::Text, &[Drain]),
-    flag("timeout", None, FlagType::Text, &[Drain, Delete, Status, Wait]),
+    flag(
+        "timeout",
+        None,
+        FlagType::Text,
+        &[Drain, Delete, Replace, Status, Wait],
+    ),
     flag(
         "dry-run",
         None,
@@ -221,6 +233,7 @@ const FLAGS: &[Flag] = &[
             SetResources,
             Undo,
             Expose,
+            Autoscale,
         ],
     ),
     flag(
@@ -232,6 +245,7 @@ const FLAGS: &[Flag] = &[
             Create,
             Run,
             Expose,
+            Autoscale,
             Apply,
             Replace,
             ApiResources,
@@ -265,7 +279,7 @@ const FLAGS: &[Flag] = &[
         FlagType::Text,
         &[
             Create, Apply, Replace, Delete, Get, Describe, Patch, Scale, Label, Annotate, SetImage, SetEnv,
-            Wait,
+            Wait, Autoscale,
         ],
     ),
     flag("current-replicas", None, FlagType::Integer, &[Scale]),
@@ -322,11 +336,19 @@ const FLAGS: &[Flag] = &[
     flag("env", None, FlagType::Text, &[Run]),
     flag("port", None, FlagType::Text, &[Run, Create, Expose]),
     flag("target-port", None, FlagType::Text, &[Expose]),
-    flag("name", None, FlagType::Text, &[Expose]),
+    flag("name", None, FlagType::Text, &[Expose, Autoscale]),
+    flag("min", None, FlagType::Integer, &[Autoscale]),
+    flag("max", None, FlagType::Integer, &[Autoscale]),
+    flag("cpu", None, FlagType::Text, &[Autoscale]),
+    flag("cpu-percent", None, FlagType::Integer, &[Autoscale]),
+    flag("memory", None, FlagType::Text, &[Autoscale]),
     flag("protocol", None, FlagType::Text, &[Expose]),
     flag("cluster-ip", None, FlagType::Text, &[Expose]),
     flag("from", None, FlagType::Text, &[Create]),
     flag("from-literal", None, FlagType::Text, &[Create]),
+    flag("from-file", None, FlagType::Text, &[Create]),
+    flag("from-env-file", None, FlagType::Text, &[Create]),
+    flag("value", None, FlagType::Integer, &[Create]),
     flag("hard", None, FlagType::Text, &[Create]),
     flag("max-unavailable", None, FlagType::Text, &[Create]),
     flag("min-available", None, FlagType::Text, &[Create]),

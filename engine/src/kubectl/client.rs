@@ -68,6 +68,8 @@ pub(super) struct Client<'a> {
     /// The name of the object in the latest response.
     pub(super) last_written_name: Name,
     pub(super) waited: Duration,
+    /// The requests that the command sends after it has waited.
+    pub(super) later_actions: Vec<Value>,
     pub(super) remarks: Vec<Remark>,
     /// The path of the field for which the latest manifest was refused.
     pub(super) faulty_field: Option<String>,
@@ -107,6 +109,7 @@ impl<'a> Client<'a> {
             written: Vec::new(),
             last_written_name: Name::EMPTY,
             waited: Duration::ZERO,
+            later_actions: Vec::new(),
             remarks: Vec::new(),
             faulty_field: None,
             pending_reports: OnceCell::new(),

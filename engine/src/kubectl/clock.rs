@@ -128,6 +128,7 @@ impl<'a> Stepper<'a> {
     pub(super) fn next(&mut self, world: &World, deadline: Time) -> Option<Action> {
         let Some(scenario) = self.scenario else {
             return (world.next(Schedule::Fair))
+                .or_else(|| world.has_scheduled_work().then_some(Action::Advance))
                 .filter(|action| *action != Action::Advance || world.next_due() <= Some(deadline));
         };
         let schedule = if scenario.schedule == Schedule::Manual {

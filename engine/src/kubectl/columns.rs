@@ -3,9 +3,9 @@
 use super::client::Client;
 use super::jsonpath::plain_text;
 use super::manifest::{array_items, is_whole, manifest};
-use super::{endpoints, job_status, pod_status, storage};
+use super::{autoscale, endpoints, job_status, pod_status, storage};
 use kubeloupe_core::controllers::internal::kinds::{
-    API_SERVICE, CLAIM, CRD, DAEMON_SET, DEPLOYMENT, JOB, NAMESPACE, NODE, REPLICA_SET,
+    API_SERVICE, AUTOSCALER, CLAIM, CRD, CRON_JOB, DAEMON_SET, DEPLOYMENT, JOB, NAMESPACE, NODE, REPLICA_SET,
     REPLICATION_CONTROLLER, REVISION, SERVICE, STATEFUL_SET, VOLUME,
 };
 use kubeloupe_core::object::{Duration, Facts, Object};
@@ -90,7 +90,8 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
             spec["template"].is_object(),
             job_status::job_cells(client, object, &manifest, age),
         ),
-        ("batch", "CronJob") => known_if(is_whole, job_status::cron_job_cells(client, &manifest, age)),
+        AUTOSCALER => known_if(is_whole, autoscale::cells(&manifest, age)),
+        CRON_JOB => known_if(is_whole, job_status::cron_job_cells(client, &manifest, age)),
         SERVICE => known_if(is_whole, endpoints::service_cells(spec, age, wide)),
         endpoints::ENDPOINTS => known_if(
             is_whole || endpoints::content(client, object).is_some(),
@@ -146,13 +147,27 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
                 age,
             ]
         }
-        CRD => vec![(
+        CRD | ("", "LimitRange") => vec![(
             "CREATED AT",
             scalar_text(&manifest["metadata"]["creationTimestamp"]),
         )],
         _ => vec![age],
     };
-    if wide && matches!(kind, DEPLOYMENT | REPLICA_SET | DAEMON_SET | STATEFUL_SET | JOB) {
+    if wide && kind == CRON_JOB {
+        let [containers, images, _] = template_cells(&spec["jobTemplate"]["spec"]);
+        cells.extend([
+            containers,
+            images,
+            ("SELECTOR", is_whole.then(|| "<none>".into())),
+        ]);
+    } else if wide && kind == REPLICATION_CONTROLLER {
+        let [containers, images, _] = template_cells(spec);
+        cells.extend([
+            containers,
+            images,
+            ("SELECTOR", spec.get("selector").map(pairs_text)),
+        ]);
+    } else if wide && matches!(kind, DEPLOYMENT | REPLICA_SET | DAEMON_SET | STATEFUL_SET | JOB) {
         cells.extend(
             template_cells(spec)
                 .into_iter()

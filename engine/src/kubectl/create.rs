@@ -3,7 +3,7 @@
 use super::args::{Args, Verb, unsupported_error};
 use super::client::Client;
 use super::manifest::{manifest, omit_empty};
-use super::{Error, Result, apply, select, usage_error};
+use super::{Error, Result, apply, data_sources, select, usage_error};
 use serde_json::{Value, json};
 
 /// A subcommand of `create`.
@@ -20,17 +20,18 @@ struct Generator {
 }
 
 #[rustfmt::skip]
-const GENERATORS: [Generator; 11] = [
+const GENERATORS: [Generator; 12] = [
     Generator { names: &["namespace", "ns"], variant: None, api_version: "v1", kind: "Namespace", flags: &[], build: no_fields },
     Generator { names: &["serviceaccount", "sa"], variant: None, api_version: "v1", kind: "ServiceAccount", flags: &[], build: no_fields },
-    Generator { names: &["configmap", "cm"], variant: None, api_version: "v1", kind: "ConfigMap", flags: &["from-literal"], build: config_map },
-    Generator { names: &["secret"], variant: Some("generic"), api_version: "v1", kind: "Secret", flags: &["from-literal", "type"], build: secret },
+    Generator { names: &["configmap", "cm"], variant: None, api_version: "v1", kind: "ConfigMap", flags: &["from-literal", "from-file", "from-env-file"], build: config_map },
+    Generator { names: &["secret"], variant: Some("generic"), api_version: "v1", kind: "Secret", flags: &["from-literal", "from-file", "from-env-file", "type"], build: secret },
     Generator { names: &["service", "svc"], variant: Some("clusterip"), api_version: "v1", kind: "Service", flags: &["tcp"], build: service },
     Generator { names: &["quota", "resourcequota"], variant: None, api_version: "v1", kind: "ResourceQuota", flags: &["hard"], build: quota },
     Generator { names: &["deployment", "deploy"], variant: None, api_version: "apps/v1", kind: "Deployment", flags: &["image", "replicas", "port"], build: deployment },
     Generator { names: &["job"], variant: None, api_version: "batch/v1", kind: "Job", flags: &["image", "from"], build: job },
     Generator { names: &["cronjob", "cj"], variant: None, api_version: "batch/v1", kind: "CronJob", flags: &["image", "schedule"], build: cron_job },
     Generator { names: &["poddisruptionbudget", "pdb"], variant: None, api_version: "policy/v1", kind: "PodDisruptionBudget", flags: &["selector", "min-available", "max-unavailable"], build: budget },
+    Generator { names: &["priorityclass", "pc"], variant: None, api_version: "scheduling.k8s.io/v1", kind: "PriorityClass", flags: &["value"], build: priority_class },
     Generator { names: &["clusterrole"], variant: None, api_version: "rbac.authorization.k8s.io/v1", kind: "ClusterRole", flags: &["verb", "resource"], build: cluster_role },
 ];
 const POD: Generator = Generator {
@@ -111,9 +112,21 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     apply::write(client, "create", kind, &sent).map_err(|error| match error {
         Error::Kubectl(ref message)
             if !["Pod", "Namespace"].contains(&generator.kind)
+                && message.starts_with("Error from server")
                 && let Some((_, cause)) = message.split_once("): ") =>
         {
-            Error::Kubectl(format!("error: failed to create {}: {cause}", generator.names[0]))
+            let noun = if generator.kind == "Service" {
+                "ClusterIP service"
+            } else {
+                generator.names[0]
+            };
+            Error::Kubectl(format!("error: failed to create {noun}: {cause}"))
+        }
+        Error::Kubectl(ref message)
+            if generator.kind == "CronJob"
+                && let Some(cause) = message.strip_prefix("The CronJob ") =>
+        {
+            Error::Kubectl(format!("error: failed to create cronjob: CronJob.batch {cause}"))
         }
         other => other,
     })?;
@@ -154,15 +167,21 @@ fn no_fields(_: &mut Client<'_>, _: &Args, _: &str) -> Result<Value> {
     Ok(json!({}))
 }
 
-fn config_map(_: &mut Client<'_>, args: &Args, _: &str) -> Result<Value> {
-    Ok(json!({ "data": Value::from_iter(pairs(args.values("from-literal"))?) }))
+fn config_map(client: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {
+    Ok(json!({ "data": Value::from_iter(data_sources::read(client, args, name)?) }))
 }
 
-fn secret(_: &mut Client<'_>, args: &Args, _: &str) -> Result<Value> {
-    let keys = pairs(args.values("from-literal"))?
-        .into_iter()
-        .map(|(key, _)| (key, ""));
+fn secret(client: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {
+    let keys = data_sources::read(client, args, name)?
+        .into_keys()
+        .map(|key| (key, ""));
     Ok(json!({ "data": Value::from_iter(keys), "type": args.string_flag("type").unwrap_or("Opaque") }))
+}
+
+fn priority_class(_: &mut Client<'_>, args: &Args, _: &str) -> Result<Value> {
+    Ok(
+        json!({ "preemptionPolicy": "PreemptLowerPriority", "value": args.integer_flag("value").unwrap_or(0) }),
+    )
 }
 
 fn service(_: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {

@@ -14,19 +14,13 @@ const FORCE_WARNING: &str = "Warning: Immediate deletion does not wait for confi
     been terminated. The resource may continue to run on the cluster indefinitely.";
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
-    let mut options = json!({ "propagationPolicy": propagation_policy(client, args)? });
     let grace_seconds = grace_period(args)?;
-    if let Some(seconds) = grace_seconds {
-        options["gracePeriodSeconds"] = seconds.into();
-    }
+    let options = options(client, args, grace_seconds)?;
     let timeout = clock::duration_flag(args, "timeout")?;
     let selection = select(client, args, &args.positionals)?;
-    let operation = if grace_seconds == Some(0) {
+    if grace_seconds == Some(0) {
         client.warn(FORCE_WARNING);
-        "force deleted"
-    } else {
-        "deleted"
-    };
+    }
     if selection.objects.is_empty() && selection.named_count == 0 {
         client.print("No resources found");
     }
@@ -40,18 +34,10 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     }
     let mut remaining = Vec::new();
     for object in selection.objects {
-        if let Err(error) = client.send("delete", object, options.clone()) {
+        if let Err(error) = send(client, object, &options) {
             client.record_result(Err(error));
             continue;
         }
-        let (kind, name) = (
-            type_name(client.cluster(), object.kind),
-            client.text(object.meta.name),
-        );
-        client.print(match client.text(object.meta.namespace) {
-            "" => format!("{kind} {name:?} {operation}"),
-            namespace => format!("{kind} {name:?} {operation} from {namespace} namespace"),
-        });
         let is_held = object
             .meta
             .finalizers
@@ -84,6 +70,33 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         );
         timeout.is_none().then(|| client.add_note(&note));
     }
+    Ok(())
+}
+
+pub(super) fn options(client: &mut Client<'_>, args: &Args, grace_seconds: Option<i64>) -> Result<Value> {
+    let mut options = json!({ "propagationPolicy": propagation_policy(client, args)? });
+    if let Some(seconds) = grace_seconds {
+        options["gracePeriodSeconds"] = seconds.into();
+    }
+    Ok(options)
+}
+
+/// Deletes one object, and says so.
+pub(super) fn send(client: &mut Client<'_>, object: &Object, options: &Value) -> Result {
+    client.send("delete", object, options.clone())?;
+    let (kind, name) = (
+        type_name(client.cluster(), object.kind),
+        client.text(object.meta.name),
+    );
+    let operation = if options["gracePeriodSeconds"] == 0 {
+        "force deleted"
+    } else {
+        "deleted"
+    };
+    client.print(match client.text(object.meta.namespace) {
+        "" => format!("{kind} {name:?} {operation}"),
+        namespace => format!("{kind} {name:?} {operation} from {namespace} namespace"),
+    });
     Ok(())
 }
 

@@ -82,7 +82,7 @@ pub(super) fn read(client: &mut Client<'_>, args: &Args) -> Result<Vec<Document>
     let mut documents = Vec::new();
     for path in Vec::from_iter(
         args.list("filename")
-            .flat_map(|path| files::expand_folder(client, path)),
+            .flat_map(|path| files::expand_folder(client, path, &[".yaml", ".yml", ".json"])),
     ) {
         let (text, source) = match path.as_str() {
             "-" => (client.read_stdin(String::new)?, "STDIN"),

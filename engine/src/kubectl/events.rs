@@ -7,8 +7,8 @@ use super::manifest::{omit_empty, sort_by_fields};
 use super::pending::back_off_message;
 use super::storage;
 use crate::lenses::events::workload_status;
-use kubeloupe_core::controllers::internal::kinds::CLAIM;
-use kubeloupe_core::object::{Duration, Name, Object, Time};
+use kubeloupe_core::controllers::internal::kinds::{CLAIM, POD};
+use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Effect, EventReason, QueueName};
 use kubeloupe_formats::result::EventResult;
 use serde_json::{Value, json};
@@ -54,13 +54,23 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
         .api()
         .objects()
         .filter_map(|object| Some((&**object, status_event(client, object)?)));
-    for (stored @ Object { kind, meta, .. }, event) in pods.chain(claims).chain(statuses) {
+    let refusals = world.refused_workloads().into_iter();
+    let refusals =
+        refusals.filter_map(|(workload, cause)| Some((workload, refusal_event(client, workload, &cause)?)));
+    for (stored @ Object { kind, meta, .. }, event) in pods.chain(claims).chain(statuses).chain(refusals) {
         let version = client.text(client.cluster().kinds.get(*kind).preferred_api_version());
         let [namespace, name, uid] = [meta.namespace, meta.name, meta.uid].map(|name| client.text(name));
         let object = json!({ "apiVersion": version, "kind": client.group_kind(*kind).1, "namespace": namespace, "name": name, "uid": uid });
         // The report is repeated for as long as the object waits.
-        let time = meta
-            .creation_timestamp
+        let scheduled = match &stored.facts {
+            Facts::Pod(pod) => pod
+                .detail
+                .as_ref()
+                .and_then(|detail| detail.conditions.first()?.last_transition),
+            _ => None,
+        };
+        let time = scheduled
+            .max(meta.creation_timestamp)
             .unwrap_or(Time::START)
             .max(Time(world.now().0 - TIME_TO_LIVE.0 / 2));
         correlator.record(
@@ -79,9 +89,37 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
     events.map(|(_, event)| event).collect()
 }
 
-/// The type, source, reason and message of the Event about a Job that has ended, or a container that backs off.
+/// The Event about a refused Pod. The ReplicaSet controller records its own.
+fn refusal_event(client: &Client<'_>, workload: &Object, cause: &str) -> Option<[String; 4]> {
+    let name = client.text(workload.meta.name);
+    let message = format!("Error creating: pods \"{name}-\" is forbidden: {cause}");
+    let (source, message) = match client.group_kind(workload.kind).1 {
+        "DaemonSet" => ("daemonset-controller", message),
+        "Job" => ("job-controller", message),
+        "ReplicationController" => ("replication-controller", message),
+        "StatefulSet" => {
+            let pod = format!("{name}-{}", client.controlled_by(workload, POD).len());
+            (
+                "statefulset-controller",
+                format!(
+                    "create Pod {pod} in StatefulSet {name} failed error: pods {pod:?} is forbidden: {cause}"
+                ),
+            )
+        }
+        _ => return None,
+    };
+    Some(["Warning", source, "FailedCreate", &message].map(String::from))
+}
+
+/// The type, source, reason and message of the Event about a Job that has ended, a container that backs off, or a
+/// probe that fails.
 fn status_event(client: &Client<'_>, object: &Object) -> Option<[String; 4]> {
-    let status = workload_status(client.context.world, object)?;
+    let world = client.context.world;
+    let Some(status) = workload_status(world, object) else {
+        let fields = matches!(object.facts, Facts::Pod(_)).then(|| world.fields(object))?;
+        let message = format!("{} probe failed:", fields["status"]["failingProbe"].as_str()?);
+        return Some(["Warning", "kubelet", "Unhealthy", &message].map(String::from));
+    };
     Some(match status {
         "Complete" => ["Normal", "job-controller", "Completed", "Job completed"].map(String::from),
         "DeadlineExceeded" => [
@@ -173,6 +211,7 @@ fn describe(client: &Client<'_>, effect: &Effect, time: Time) -> Option<Value> {
                 EventReason::MarkingForDeletion | EventReason::CancellingDeletion => {
                     "taint-eviction-controller"
                 }
+                EventReason::Scheduled { .. } => "default-scheduler",
                 EventReason::RegisteredNode
                 | EventReason::RemovingNode
                 | EventReason::NodeNotReady

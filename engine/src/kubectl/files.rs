@@ -149,13 +149,13 @@ pub(super) fn names(client: &Client<'_>) -> Vec<String> {
         .collect()
 }
 
-/// The manifest files that are directly in a folder, or else `path` itself.
-pub(super) fn expand_folder(client: &Client<'_>, path: &str) -> Vec<String> {
+/// The files with these endings that are directly in a folder, or else `path` itself.
+pub(super) fn expand_folder(client: &Client<'_>, path: &str, endings: &[&str]) -> Vec<String> {
     let (folder, mut names) = (format!("{}/", path.trim_end_matches('/')), names(client));
     names.retain(|name| {
         name.strip_prefix(Files::key(&folder))
             .is_some_and(|rest| !rest.contains('/'))
-            && [".yaml", ".yml", ".json"].iter().any(|end| name.ends_with(end))
+            && endings.iter().any(|end| name.ends_with(end))
     });
     if names.is_empty() {
         vec![path.to_owned()]

@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::columns::{Cell, age_since, human_duration, scalar_text};
 use super::manifest::array_items;
-use kubeloupe_core::controllers::internal::kinds::POD;
+use kubeloupe_core::controllers::internal::kinds::{JOB, POD};
 use kubeloupe_core::controllers::workloads::is_active;
 use kubeloupe_core::object::{Duration, Facts, Object, Time};
 use kubeloupe_formats::dump::Epoch;
@@ -111,6 +111,28 @@ pub(super) fn job_cells(
         ("DURATION", duration),
         age,
     ]
+}
+
+/// Adds the active Jobs of a CronJob, and the time of its last success.
+pub(super) fn complete_cron_job(client: &Client<'_>, cron_job: &Object, manifest: &mut Value) {
+    let (mut active, mut last_success) = (Vec::new(), None);
+    for job in client.controlled_by(cron_job, JOB) {
+        let status = client.context.world.fields(job)["status"].take();
+        last_success = last_success.max(status["completionTime"].as_str().map(str::to_owned));
+        if status["isScheduled"] == true
+            && !["Complete", "Failed"]
+                .iter()
+                .any(|name| has_condition(&status, name))
+        {
+            let [namespace, name, uid] =
+                [job.meta.namespace, job.meta.name, job.meta.uid].map(|name| client.text(name));
+            active.push(json!({ "apiVersion": "batch/v1", "kind": "Job", "namespace": namespace, "name": name, "uid": uid }));
+        }
+    }
+    (
+        manifest["status"]["active"],
+        manifest["status"]["lastSuccessfulTime"],
+    ) = (active.into(), last_success.into());
 }
 
 pub(super) fn cron_job_cells(

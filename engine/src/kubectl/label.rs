@@ -3,7 +3,8 @@
 use super::args::Args;
 use super::client::Client;
 use super::select::{label_value, select};
-use super::{Error, Result, usage_error};
+use super::{Error, Result, review, usage_error};
+use kubeloupe_core::controllers::internal::kinds::NAMESPACE;
 use kubeloupe_core::object::Object;
 use serde_json::{Map, json};
 
@@ -89,6 +90,15 @@ fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overw
     let operation = if labels.is_empty() {
         "not labeled"
     } else {
+        let metadata = json!({ "name": client.text(object.meta.name), "labels": labels });
+        if client.group_kind(object.kind) == NAMESPACE {
+            // The labels of Pod Security allow only some values.
+            review::validate(
+                client,
+                &json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": metadata }),
+                false,
+            )?;
+        }
         client
             .send("patch", object, json!({ "metadata": { "labels": labels } }))
             .map_err(|error| as_client_error(error, changes))?;

@@ -1,10 +1,15 @@
 //! An object as kubectl shows it: its current manifest, and the status that the simulation derives instead of storing.
 
 use super::client::Client;
-use super::{Context, endpoints, job_status, pod_status, replicas, select, storage, template};
+use super::{
+    Context, autoscale, endpoints, job_status, pod_stages, pod_status, replicas, select, storage, template,
+};
 use kubeloupe_core::apiserver::tolerations::add_default_tolerations;
 use kubeloupe_core::controllers::eviction::BUDGET;
-use kubeloupe_core::controllers::internal::kinds::{API_SERVICE, CLAIM, JOB, POD, REPLICA_SET, SERVICE};
+use kubeloupe_core::controllers::internal::format_amount;
+use kubeloupe_core::controllers::internal::kinds::{
+    API_SERVICE, AUTOSCALER, CLAIM, CRON_JOB, JOB, POD, REPLICA_SET, SERVICE,
+};
 use kubeloupe_core::hash::internal::HASH_LABEL;
 use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_core::object::{Facts, Name, Object, PodFacts, PodPhase};
@@ -46,13 +51,13 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
             &endpoints::content(client, object).unwrap_or(json!({})),
         ),
         ("", "ResourceQuota") if manifest["spec"]["hard"].is_object() => {
-            let hard = &manifest["spec"]["hard"];
-            let resources = hard.as_object().into_iter().flat_map(|hard| hard.keys());
-            let used = resources
-                .filter_map(|name| Some((name, world.quota_usage(object.meta.namespace, name)?.to_string())));
-            let status = json!({ "hard": hard, "used": Value::from_iter(used) });
+            let entries = world.quota_status(object).unwrap_or_default().into_iter();
+            let used = entries.filter_map(|(key, _, used)| Some((key.clone(), format_amount(&key, used?))));
+            let status = json!({ "hard": manifest["spec"]["hard"], "used": Value::from_iter(used) });
             merge_fields(&mut manifest["status"], &status);
         }
+        CRON_JOB if world.is_whole(object) => job_status::complete_cron_job(client, object, &mut manifest),
+        AUTOSCALER if world.is_whole(object) => autoscale::complete(client, object, &mut manifest),
         _ => {}
     }
     match (client.group_kind(object.kind), manifest.get_mut("status")) {
@@ -60,7 +65,7 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
         // The controllers' bookkeeping is not part of the API.
         (JOB | POD, Some(Value::Object(status))) => {
             status.retain(|key, _| {
-                "backoff endedAt failedAt failedByPolicy finishedAt held indexed retries startedAt"
+                "backoff endedAt failedAt failedByPolicy failingProbe finishedAt held indexed isBackground isScheduled retries startedAt"
                     .split(' ')
                     .all(|own| own != key)
             });
@@ -86,7 +91,7 @@ fn complete_pod(client: &Client<'_>, object: &Object, pod: &PodFacts, manifest: 
     let fields = client.context.world.fields(object);
     if !fields["status"].is_null() && pod_status::current_fields(client, object, pod)["status"].is_null() {
         let status = &manifest["status"];
-        manifest["status"] = json!({ "phase": status["phase"], "conditions": status["conditions"] });
+        manifest["status"] = json!({ "phase": status["phase"], "conditions": status["conditions"], "podIP": status["podIP"], "qosClass": status["qosClass"] });
     }
     if pod.node == Name::EMPTY && manifest["spec"]["schedulingGates"].is_array() {
         let message = "Scheduling is blocked due to non-empty scheduling gates";
@@ -101,20 +106,7 @@ fn complete_pod(client: &Client<'_>, object: &Object, pod: &PodFacts, manifest: 
     {
         manifest["status"]["conditions"] = json!([{ "type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": report.event[2] }]);
     }
-    let reports = if pod.phase == PodPhase::Pending {
-        client.pending_reports()
-    } else {
-        &[]
-    };
-    let waiting_reason = reports
-        .iter()
-        .find(|report| report.pod.key() == object.key())
-        .and_then(|report| report.waiting_reason);
-    if let Some(reason) = waiting_reason.filter(|_| manifest["status"]["containerStatuses"].is_null())
-        && let [container] = array_items(&manifest["spec"]["containers"])
-    {
-        manifest["status"]["containerStatuses"] = json!([{ "name": container["name"], "ready": false, "restartCount": 0, "state": { "waiting": { "reason": reason } } }]);
-    }
+    pod_stages::complete(client, object, pod, manifest);
     // Without resources, a dump keeps only the number of containers.
     let mut containers = array_items(&manifest["spec"]["containers"]).iter();
     if is_whole(client, object)

@@ -9,12 +9,14 @@ mod annotate;
 mod api_resources;
 mod apply;
 mod args;
+mod autoscale;
 mod client;
 mod clock;
 mod columns;
 mod complete;
 mod config;
 mod create;
+mod data_sources;
 mod delete;
 mod describe;
 mod documents;
@@ -37,8 +39,11 @@ mod label;
 mod manifest;
 mod patch;
 mod pending;
+mod pod_security;
+mod pod_stages;
 mod pod_status;
 mod programs;
+mod recreate;
 mod replicas;
 mod reply;
 mod review;
@@ -183,6 +188,7 @@ fn run_kubectl(client: &mut Client<'_>, words: &[String]) -> Result {
                 Verb::Get
                     | Verb::Create
                     | Verb::Expose
+                    | Verb::Autoscale
                     | Verb::Run
                     | Verb::Apply
                     | Verb::Replace
@@ -219,9 +225,18 @@ fn dispatch(client: &mut Client<'_>, args: &Args) -> Result {
         Verb::Edit => edit::run(client, args),
         Verb::Patch => patch::run(client, args),
         Verb::Create if args.positionals.is_empty() => apply::run(client, args),
+        Verb::Replace if args.is_enabled("force") => recreate::run(client, args),
+        Verb::Replace
+            if let Some(flag) = args
+                .flag_names()
+                .find(|flag| ["grace-period", "timeout"].contains(flag)) =>
+        {
+            usage_error(&format!("--{flag} must have --force specified"))
+        }
         Verb::Apply | Verb::Replace => apply::run(client, args),
         Verb::Create | Verb::Run => create::run(client, args),
         Verb::Expose => expose::run(client, args),
+        Verb::Autoscale => autoscale::run(client, args),
         Verb::Scale => scale::run(client, args),
         Verb::Label => label::run(client, args),
         Verb::Annotate => annotate::run(client, args),

@@ -5,6 +5,7 @@ use super::client::Client;
 use super::jsonpath::{find, plain_text};
 use super::{select, storage};
 use kubeloupe_core::controllers::internal::kinds::CLAIM;
+use kubeloupe_core::kubelet::MissingKey;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::unfinished::{FilterFailure, PendingReason};
 use kubeloupe_formats::manifest::current;
@@ -30,7 +31,7 @@ pub(super) struct Report<'a> {
     pub(super) pod: &'a Object,
     /// The source, reason and message of a warning Event.
     pub(super) event: [String; 3],
-    /// Why its containers wait, if the pod has a node.
+    /// Why its containers wait, unless they are being created.
     pub(super) waiting_reason: Option<&'static str>,
 }
 
@@ -57,12 +58,68 @@ pub(super) fn reports<'a>(client: &Client<'a>) -> Vec<Report<'a>> {
                 waiting_reason: None,
             })
         });
-    let blocked = bound
-        .iter()
-        .filter(|(_, reason)| *reason == PendingReason::ConfigurationMissing);
-    unscheduled
-        .chain(blocked.filter_map(|(pod, _)| missing_configuration(client, pod)))
-        .collect()
+    let blocked = bound.iter().filter_map(|&(pod, reason)| match reason {
+        PendingReason::ConfigurationMissing => missing_configuration(client, pod),
+        PendingReason::KeyMissing => missing_key(client, pod),
+        PendingReason::VolumeInUse(holder) => volume_in_use(client, pod, world.api().get(&holder)?),
+        _ => None,
+    });
+    unscheduled.chain(blocked).collect()
+}
+
+/// Upstream: `reportMultiAttachError` in the attach/detach controller.
+fn volume_in_use<'a>(client: &Client<'a>, pod: &'a Object, holder: &Object) -> Option<Report<'a>> {
+    let volume = client.context.world.contested_volume(pod, holder)?;
+    let message = format!(
+        "Multi-Attach error for volume {volume:?} Volume is already used by pod(s) {}",
+        client.text(holder.meta.name)
+    );
+    Some(Report {
+        pod,
+        event: [
+            "attachdetach-controller".into(),
+            "FailedAttachVolume".into(),
+            message,
+        ],
+        waiting_reason: None,
+    })
+}
+
+/// Upstream: `makeEnvironmentVariables` in the kubelet, and `MakePayload` in its volume plugins.
+fn missing_key<'a>(client: &Client<'a>, pod: &'a Object) -> Option<Report<'a>> {
+    let MissingKey {
+        kind,
+        name,
+        key,
+        volume,
+    } = client.context.world.missing_key(pod)?;
+    let (reason, message, waiting_reason) = match volume {
+        Some(volume) => {
+            let cause = if kind == "Secret" {
+                "references non-existent secret key"
+            } else {
+                "configmap references non-existent config key"
+            };
+            (
+                "FailedMount",
+                format!("MountVolume.SetUp failed for volume {volume:?} : {cause}: {key}"),
+                None,
+            )
+        }
+        None => {
+            let namespace = client.text(pod.meta.namespace);
+            (
+                "Failed",
+                format!("Error: couldn't find key {key} in {kind} {namespace}/{name}"),
+                Some("CreateContainerConfigError"),
+            )
+        }
+    };
+    Some(Report {
+        pod,
+        event: ["kubelet".into(), reason.into(), message],
+        waiting_reason,
+    })
 }
 
 /// Upstream: `FitError`. `None` if the simulation does not know the cause.

@@ -6,6 +6,7 @@
 use super::client::Client;
 use super::columns::{Cell, age_since};
 use super::manifest::{array_items, is_whole};
+use super::pod_stages::waiting_reason;
 use super::template;
 use kubeloupe_core::controllers::internal::milli_value;
 use kubeloupe_core::object::{ConditionStatus, Name, Object, PodFacts, PodPhase};
@@ -21,6 +22,9 @@ pub(super) fn cells(
     let mut fields = current_fields(client, pod, facts);
     if is_whole(client, pod) && manifest["spec"]["containers"].is_array() {
         fields["spec"] = manifest["spec"].clone();
+        if facts.phase == PodPhase::Pending {
+            fields["status"] = manifest["status"].clone();
+        }
     }
     let (spec, status) = (&fields["spec"], &fields["status"]);
     let is_ready = is_ready(facts, status);
@@ -40,15 +44,7 @@ pub(super) fn cells(
     let reason = match summary.reason.as_str() {
         _ if pod.meta.is_deleting() && status["reason"] == "NodeLost" => "Unknown",
         _ if pod.meta.is_deleting() && !facts.phase.is_finished() => "Terminating",
-        "Pending" if facts.node != Name::EMPTY => {
-            let report = client
-                .pending_reports()
-                .iter()
-                .find(|report| report.pod.key() == pod.key());
-            report
-                .and_then(|report| report.waiting_reason)
-                .unwrap_or("Pending")
-        }
+        "Pending" if facts.node != Name::EMPTY => waiting_reason(client, pod).unwrap_or("Pending"),
         "Pending" if spec["schedulingGates"].is_array() => "SchedulingGated",
         // This is the reason that a kubelet gives for a container that has succeeded.
         "Succeeded" => "Completed",

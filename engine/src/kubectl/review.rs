@@ -6,7 +6,6 @@ use super::{Error, Result, Venue, select};
 use kubeloupe_core::controllers::internal::kinds::{NAMESPACE, NODE};
 use kubeloupe_core::kubelet::program::{EXIT_CODE_ANNOTATION, Program, RUN_TIME_ANNOTATION};
 use kubeloupe_core::object::Object;
-use kubeloupe_formats::manifest::current;
 use kubeloupe_formats::manifest::review::{
     FaultKind, FieldFault, Remark, field_faults, lacks_controller, uncovered_fields,
 };
@@ -78,26 +77,16 @@ fn refuse(client: &mut Client<'_>, manifest: &Value, faults: &[FieldFault]) -> R
 /// Adds a note if a write has given an object fields that are not simulated. `before` is `null` for a new object.
 pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Value) {
     super::images::record_changes(client, before, after);
+    super::pod_security::warn(client, before, after);
     if before.is_null() && client.environment.venue == Venue::Workbench {
         note_assumptions(client, after);
     }
-    let (world, namespace) = (
-        &*client.updated_world,
-        after["metadata"]["namespace"].as_str().unwrap_or_default(),
-    );
-    let lookup = |kind: &str, name: &str| {
-        let (group, namespace) = match kind {
-            "PriorityClass" => ("scheduling.k8s.io", ""),
-            _ => ("", namespace),
-        };
-        let kind = world.cluster().kind_named((group, kind))?;
-        let found = match name {
-            "" => &**world.api().of_kind(kind).next()?,
-            _ => select::find(world, kind, namespace, name)?,
-        };
-        Some(current(world, client.context.epoch, found))
-    };
-    let [old, mut new] = [before, after].map(|manifest| uncovered_fields(manifest, &lookup));
+    let world = &*client.updated_world;
+    let has_nodes = world
+        .cluster()
+        .kind_named(NODE)
+        .is_some_and(|kind| world.api().of_kind(kind).next().is_some());
+    let [old, mut new] = [before, after].map(|manifest| uncovered_fields(manifest, has_nodes));
     new.retain(|path| {
         !old.contains(path)
             && client
@@ -131,15 +120,5 @@ fn note_assumptions(client: &mut Client<'_>, manifest: &Value) {
             time = RUN_TIME_ANNOTATION,
             code = EXIT_CODE_ANNOTATION
         ));
-    }
-    if let Some((kind, name)) = client
-        .cluster()
-        .kind_named(NODE)
-        .zip(pod["spec"]["nodeName"].as_str())
-        && client.updated_world.api().of_kind(kind).next().is_some()
-        && !name.is_empty()
-        && select::find(&client.updated_world, kind, "", name).is_none()
-    {
-        client.add_note(&tr!(lang, kubectl_unknown_node, name = name));
     }
 }

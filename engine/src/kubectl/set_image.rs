@@ -63,7 +63,9 @@ fn apply(client: &mut Client<'_>, object: &Object, images: &BTreeMap<&str, &str>
         ));
     }
     let is_pod = kind == "Pod" && client.context.world.is_whole(object);
-    if !is_pod {
+    // These kinds have no rollouts, and use a new template only for their next Pods.
+    let only_stores = kind.starts_with("Replica") && client.context.world.is_whole(object);
+    if !is_pod && !only_stores {
         template::check_rollouts(client, object, "set image")?;
     }
     let manifest = manifest(client, object);

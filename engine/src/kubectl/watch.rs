@@ -18,7 +18,7 @@ const MAX_ROWS: usize = 500;
 /// The columns that change with time alone.
 const TIME_COLUMNS: [&str; 5] = ["AGE", "DURATION", "FIRST SEEN", "LAST SCHEDULE", "LAST SEEN"];
 /// The kinds of the system Namespaces and their objects.
-const SYSTEM_KINDS: [&str; 3] = ["ConfigMap", "Namespace", "ServiceAccount"];
+const SYSTEM_KINDS: [&str; 4] = ["ConfigMap", "Namespace", "Service", "ServiceAccount"];
 
 type OwnedRow = Vec<(String, Option<String>)>;
 

@@ -48,11 +48,10 @@ impl<R: Recorder> Run<R> {
             }
             let mut action = self.next_action_with_user_entries(Until::Time(time), &mut progress);
             if std::mem::take(&mut progress.ended) {
-                // Heartbeats and the retries of a failed discovery go on while an action is ahead.
-                let has_idle_timers = world.nodes().is_some() || world.cluster().discovery_failure.is_some();
+                // Heartbeats, CronJobs and the retries of a failed discovery go on while an action is ahead.
                 action = world
                     .next_due()
-                    .filter(|&due| has_idle_timers && due <= time)
+                    .filter(|&due| world.has_idle_timers() && due <= time)
                     .map(|_| Action::Advance);
             }
             let Some(action) = action else { return Ok(true) };

@@ -93,8 +93,12 @@ enum_view! {
         Finalizer { key, finalizer } => "finalizer" { r#ref: String = key, finalizer: String }
         /// The API server deletes the custom resources of a CRD.
         CrdCleanup(r#ref) => "cleanup" { r#ref: String }
-        /// The scheduler and kubelet start a Pod.
+        /// The scheduler binds a Pod.
+        Scheduler(r#ref) => "schedule" { r#ref: String }
+        /// The kubelet starts a Pod.
         PodStart(r#ref) => "start" { r#ref: String }
+        /// The quota controller counts the usage of a ResourceQuota again.
+        QuotaResync(r#ref) => "recount" { r#ref: String }
     }
 }
 

@@ -52,6 +52,8 @@ pub(super) fn action_id(cx: &Context<'_>, action: &Action) -> String {
             object_action_id(&format!("finalizer {}", cx.text(*finalizer)), key)
         }
         Action::Wake(Agent::CrdCleanup(key)) => object_action_id("cleanup", key),
+        Action::Wake(Agent::Scheduler(key)) => object_action_id("schedule", key),
+        Action::Wake(Agent::QuotaResync(key)) => object_action_id("recount", key),
         Action::Wake(Agent::PodStart(key)) => object_action_id("start", key),
         Action::Nodes(NodeAction::Deliver(id)) => informer_action_id("nodes deliver", id),
         Action::Nodes(action) => {

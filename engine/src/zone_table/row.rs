@@ -178,6 +178,7 @@ impl Row {
         let simulated = self.worst.as_ref().map(ZoneResult::outcome);
         self.outcome = match (&self.unknown, simulated) {
             (Some(UnknownReason::OperatorPods | UnknownReason::Incomplete), _) => Outcome::Unknown,
+            (Some(UnknownReason::Unsimulated(_)), _) if !self.is_tied_to_zone => Outcome::Unknown,
             // Nothing that the input lacks can prevent these.
             (_, Some(Outcome::Down)) => Outcome::Down,
             (Some(UnknownReason::AssumedClaim(_)), Some(Outcome::Interrupted)) => Outcome::Interrupted,
@@ -199,12 +200,13 @@ pub(super) async fn judge_all(
     let mut before = Survival::default();
     before.sample(world, 0, world.now());
     let mut rows = initial_rows(world, &before)?;
-    let zones = runs::zones(world);
+    let (zones, mut reached) = (runs::zones(world), Vec::new());
     for (index, (zone, nodes)) in zones.iter().enumerate() {
         progress(index as f64 / zones.len() as f64);
         budget.end_slice().await;
         let mut survival = before.clone();
         let end = runs::fail((world.clone(), &mut survival), nodes, scenario.schedule, budget).await;
+        reached.extend(survival.reached().cloned());
         for (index, row) in rows.iter_mut().enumerate() {
             let verdict = survival
                 .verdict(index, usize::MAX, end)
@@ -234,6 +236,7 @@ pub(super) async fn judge_all(
     for unknown in Unknown::of_world(world)
         .into_iter()
         .chain(Unknown::of_notes(&scenario.notes))
+        .chain(reached)
     {
         // Each part of the input that names no object gets a row of its own.
         let row = match unknown.object.name.is_empty() {
@@ -295,7 +298,7 @@ fn initial_rows(world: &World, before: &Survival) -> Result<Vec<Row>, TableError
         // The user's actions can have exceeded the limit.
         let row = &mut rows[before.workload_of(world, pod).ok_or(TableError::TooLarge)?];
         if row.pods.is_empty() {
-            row.has_zonal_disk = world.zonal_volume_use(pod)[0];
+            row.has_zonal_disk = world.has_assumed_zonal_disk(pod);
             row.is_tied_to_zone = world.has_volume_in_one_zone(pod);
         }
         row.pods.push(pod.key());

@@ -3,6 +3,7 @@
 use crate::document::{Performance, UserAction};
 use crate::lenses::nodes::run_end;
 use crate::{Run, Session};
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::controllers::node_lifecycle::{NodeFault, ZoneKey};
 use kubeloupe_core::object::{Duration, Name, Time};
@@ -42,6 +43,8 @@ pub(super) async fn at_rest(
     budget: &mut WorkBudget,
 ) -> World {
     scenario.until = Until::Quiescent;
+    // The result must not depend on the time of day.
+    scenario.config.controllers = scenario.config.controllers.without(ControllerId::CronJob);
     if scenario.config.is_snapshot() {
         scenario.config.nodes.found_running = true;
     }

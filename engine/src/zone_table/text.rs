@@ -137,7 +137,6 @@ impl Row {
             ZoneSpread::Shared => "selector-shared",
             ZoneSpread::Rollout => "rollout",
             ZoneSpread::Affinity => "affinity",
-            ZoneSpread::Scheduler => "scheduler",
             _ => return None,
         })
     }
@@ -194,6 +193,7 @@ impl Row {
         let cause = self.worst.as_ref().map(|worst| &worst.cause);
         let reason = cause.map_or("", |cause| match cause {
             Cause::Pending(reason, _) => reason,
+            Cause::Waited(Wait::Quota, _) => "refused-quota",
             cause => cause.id(),
         });
         let goes_down = self.outcome <= Outcome::Interrupted;
@@ -211,11 +211,12 @@ impl Row {
                 "room" | "port" => "room",
                 "spread-failed" => "honor",
                 "spread-domains" => "min-domains",
-                "not-created" => "quota",
+                "not-created" | "refused-quota" => "quota",
                 "selector" | "daemon" | "missing-label" | "pinned" | "affinity" | "taints" => "relax",
                 "never-evicted" | "toleration" => "toleration",
                 "all-zones-down" => "zones",
                 "volume" if goes_down => "disk",
+                "attached" if self.outcome == Outcome::Down => "detach",
                 _ if goes_down && self.wanted == 1 => match self.no_patch {
                     Some(NoPatch::StatefulSet) => "replicate",
                     Some(NoPatch::HostPath | NoPatch::Claim) => "shared-data",
@@ -224,11 +225,7 @@ impl Row {
                     _ => "replica",
                 },
                 _ if self.min_pods() < 2 => "autoscaler",
-                _ if let Some(flaw @ ("max-skew" | "rollout" | "affinity" | "scheduler")) =
-                    self.spread_flaw() =>
-                {
-                    flaw
-                }
+                _ if let Some(flaw @ ("max-skew" | "rollout" | "affinity")) = self.spread_flaw() => flaw,
                 _ if matches!(self.spread, ZoneSpread::Unmatched | ZoneSpread::Shared) => "selector",
                 _ if !self.is_protected() => "spread",
                 _ if goes_down => "restart",
@@ -265,10 +262,20 @@ fn describe_obstacle(cause: &Cause, lang: Lang) -> Option<String> {
         &Cause::ReplacedAfter(length) => ("toleration", format_wait(lang, length)),
         &Cause::Waited(Wait::Gate, length) => ("gate", format_rounded_wait(lang, length)),
         &Cause::Waited(Wait::Start, length) => ("start", format_rounded_wait(lang, length)),
+        &Cause::Waited(Wait::Quota, length) => ("quota", format_rounded_wait(lang, length)),
+        Cause::SlowStart(cause, length) => {
+            let causes = [cause, &Cause::Waited(Wait::Start, *length)];
+            return Some(join(
+                causes
+                    .into_iter()
+                    .filter_map(|cause| describe_obstacle(cause, lang)),
+                lang,
+            ));
+        }
         Cause::Waited(Wait::Noticing, _) | Cause::Replaced => ("noticing", String::new()),
         Cause::Terminating(_) => ("terminating", String::new()),
         Cause::Pending("spread-failed", _) => ("spread", String::new()),
-        Cause::NotCreated => ("refused", String::new()),
+        Cause::Pending("refused-quota", _) => ("refused", String::new()),
         Cause::AllZonesDown => ("one-zone", String::new()),
         cause if cause.can_last() || cause.is_wait() => return Some(cause.describe(lang)),
         _ => return None,

@@ -249,8 +249,9 @@ fn autoscaler_sets_the_least_number_of_replicas() {
     );
     let mut files = [0, 1, 5].map(|replicas| open_all(&[web(replicas, ""), autoscaler.clone()]));
     assert_eq!(files.each_ref().map(running_pods), [0, 3, 5]);
+    // The autoscaler itself then raises them.
     set_assumption(&mut files[1], 0, false).unwrap();
-    assert_eq!(running_pods(&files[1]), 1);
+    assert_eq!(running_pods(&files[1]), 3);
 }
 
 #[test]

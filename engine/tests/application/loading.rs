@@ -173,7 +173,7 @@ fn unknown_field_is_noted_with_its_place() {
     assert_says(
         &notes(&file),
         &[
-            "app.yaml, line 6: An API server would refuse Deployment web",
+            "app.yaml, line 6: An API server would refuse Deployment default/web",
             "spec.replica",
         ],
     );

@@ -81,7 +81,7 @@ fn other_syntax_refuses_the_whole_block_with_its_line() {
         ("apply -f ~/a.yaml", "~/a.yaml"),
         ("KUBECONFIG=a get cm", "KUBECONFIG="),
         ("get pod <pod name>", "placeholder <pod name>"),
-        ("NAME   READY\nget cm", "sample output"),
+        ("./install.sh\nget cm", "sample output"),
         ("get cm 'a", "unclosed"),
         ("echo $(echo a)$", "$(echo a)$"),
         ("echo \\$'\\\n'", "\\$'"),

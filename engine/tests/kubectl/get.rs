@@ -83,7 +83,7 @@ fn counts_agree_with_the_pods_at_every_step() {
             let ready = count(&["Running"]);
             assert_eq!(
                 (sum(2), sum(3)),
-                (count(&["Running", "Pending"]), ready),
+                (count(&["Running", "Pending", "ContainerCreating"]), ready),
                 "{line}"
             );
             assert!(rows("deploy")[0][1].starts_with(&format!("{ready}/")), "{line}");

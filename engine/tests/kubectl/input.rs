@@ -41,7 +41,6 @@ fn unsupported_commands_are_reported_and_change_nothing() {
         ),
         ("exec -it held -- sh", "Try kubectl describe pod NAME."),
         ("run -it a --image=a", "Try kubectl run NAME --image=IMAGE."),
-        ("autoscale deploy web --max=3", "Try kubectl scale"),
         ("get cm a --template '{{.kind}}'", "Use JSONPath"),
         ("sleep 2h", "sleep SECONDS"),
         ("delete cm a $OTHER", "OTHER is not set"),
@@ -112,7 +111,7 @@ fn completes_the_last_word() {
     for (line, expected) in [
         (
             "",
-            "get describe events delete edit patch apply scale label annotate taint cordon uncordon drain set rollout create run expose replace wait api-resources config",
+            "get describe events delete edit patch apply scale autoscale label annotate taint cordon uncordon drain set rollout create run expose replace wait api-resources config",
         ),
         ("rollout ", "status history undo restart pause resume"),
         ("kubectl set i", "image"),

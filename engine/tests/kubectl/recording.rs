@@ -68,7 +68,8 @@ fn is_json_subset(simulated: &Value, real: &Value) -> bool {
 /// line's indentation, and is repeated for each further value of a field.
 fn description_rows(description: &str) -> Vec<Vec<String>> {
     let mut rows: Vec<Vec<String>> = Vec::new();
-    for line in description.lines() {
+    // The simulation hands out addresses of its own.
+    for line in description.lines().filter(|line| !line.starts_with("IP:")) {
         let cells = line.split("  ").map(str::trim).filter(|cell| !cell.is_empty());
         let mut cells = Vec::from_iter(cells.map(|cell| mask_cell(line, cell)));
         let indent = &line[..line.len() - line.trim_start().len()];

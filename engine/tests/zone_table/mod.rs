@@ -3,6 +3,7 @@
 mod dumps;
 mod patches;
 mod rows;
+mod starting;
 
 use kubeloupe_core::slices::{WorkBudget, run_to_completion};
 use kubeloupe_engine::zone_table::{InputFile, InputOptions, TableError, ZoneTable, read_input};

@@ -264,7 +264,7 @@ fn what_defeats_a_required_spread_is_named_and_fails_a_pipeline() {
             "unknown",
             "inline-disk",
         ),
-        (vec![web("schedulerName: other")], "stayed-up", "scheduler"),
+        (vec![web("schedulerName: other")], "unknown", "unsimulated"),
         (vec![web("hostname: a"), yaml(paused)], "stayed-up", "autoscaler"),
         (vec![pinned], "down", "one-zone"),
     ] {

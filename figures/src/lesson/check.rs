@@ -20,6 +20,7 @@ use kubeloupe_formats::error::imported::ImportNote;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::scenario::application::describe_lacks;
 use kubeloupe_formats::scenario::internal::{Expectation, conflicting_finalizer};
+use kubeloupe_formats::survival::Unknown;
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
 
@@ -326,7 +327,8 @@ impl Script {
     }
 
     /// The warnings that fail a strict build, because the run differs from what the author wrote: requests that the API
-    /// server rejects although no step shows that, and a finalizer with two durations.
+    /// server rejects although no step shows that, a finalizer with two durations, and results that depend on
+    /// something which is not simulated.
     pub fn contradictions(&self, lang: Lang) -> Result<Vec<Warning>, LessonError> {
         let (warnings, _) = self.within_budget(|| Ok(self.contradiction_warnings()))?;
         Ok(Warning::from_errors(warnings, self.source(), lang))
@@ -345,7 +347,16 @@ impl Script {
         });
         let rejections = last.map(|last| hidden_rejection_warnings(&last.cursors[0], shown));
         let conflict = conflicting_finalizer(self.source()).map(LessonError::from);
-        rejections.into_iter().flatten().chain(conflict).collect()
+        let unknowns = last
+            .into_iter()
+            .flat_map(|last| Unknown::of_reached(last.cursors[0].story.world()));
+        let unknowns = unknowns.map(|unknown| LessonError::new("objects", |lang| unknown.sentence(lang)));
+        rejections
+            .into_iter()
+            .flatten()
+            .chain(conflict)
+            .chain(unknowns)
+            .collect()
     }
 
     /// The entries of `expect` that do not hold, in the scenario and in its options.

@@ -11,7 +11,7 @@ use kubeloupe_core::sim::{Action, World};
 use kubeloupe_engine::lenses::events::{awaited_disabled_controller, subject_of};
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::error::WarningKind;
-use kubeloupe_formats::manifest::review::Listing;
+use kubeloupe_formats::manifest::review::review;
 use kubeloupe_formats::scenario::internal::ScenarioRun;
 use kubeloupe_formats::scenario::{RunOptions, Scenario};
 use kubeloupe_formats::text::internal::describe_note;
@@ -159,7 +159,7 @@ fn idle_object_warning(draft: &ScenarioDraft, scenario: &Scenario, note: &Note) 
 /// Warns about the fields of listed and created objects that the API server would refuse, or that are not simulated.
 pub(super) fn manifest_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
     let misspelled = misspelled_metadata(draft);
-    let (fields, mut manifests): (Vec<_>, Vec<_>) = draft
+    let (fields, manifests): (Vec<_>, Vec<_>) = draft
         .manifests()
         .filter(|_| !scenario.config.is_snapshot())
         .unzip();
@@ -168,8 +168,6 @@ pub(super) fn manifest_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> V
         .objects
         .iter()
         .any(|object| matches!(object.facts, Facts::Node(_)));
-    manifests.extend(has_node.then(|| serde_json::json!({ "kind": "Node" })));
-    let listing = Listing::new(&manifests);
     // The note about an object from `files` has its file and line.
     let placed = Vec::from_iter(
         scenario
@@ -178,7 +176,12 @@ pub(super) fn manifest_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> V
             .filter(|note| matches!(note, Note::Warning(warning) if warning.place.line > 0)),
     );
     let warnings = fields.iter().zip(&manifests).filter_map(|(field, manifest)| {
-        let remark = listing.review(manifest, scenario.config.minor, scenario.cluster.is_applied())?;
+        let remark = review(
+            manifest,
+            scenario.config.minor,
+            scenario.cluster.is_applied(),
+            has_node,
+        )?;
         let field = draft.path_in_file(&format!("{field}.{}", remark.path));
         let note = placed.iter().find(|note| note.warning() == Some(&remark.warning));
         let describe = |lang| match note {

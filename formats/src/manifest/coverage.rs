@@ -6,11 +6,12 @@ use super::diff::items;
 use super::schema::{Struct, structs};
 use kubeloupe_core::analyse::internal::built_in_effect;
 use kubeloupe_core::kubelet::program::Behaviour;
+use kubeloupe_core::sim::admission::is_counted;
 use serde_json::Value;
 
 /// The built-in kinds outside the schema that are simulated, or that affect neither objects nor Pods.
 const COVERED_KINDS: &str = "APIService CSIDriver ClusterRole ClusterRoleBinding ControllerRevision CustomResourceDefinition \
-    EndpointSlice Endpoints Event Ingress IngressClass Lease NetworkPolicy Node PodTemplate Role RoleBinding VolumeAttachment";
+    EndpointSlice Endpoints Event Ingress IngressClass Lease LimitRange NetworkPolicy Node PodTemplate Role RoleBinding VolumeAttachment";
 
 /// For each struct, the fields that are simulated, or that affect neither which objects exist nor whether a Pod runs.
 /// `key=value` covers only that value. A struct that is not listed is covered as a whole by the field that holds it.
@@ -21,9 +22,9 @@ const COVERED_FIELDS: [(&str, &str); 22] = [
         resources restartPolicy=Always securityContext startupProbe stdin stdinOnce terminationMessagePath terminationMessagePolicy \
         tty volumeDevices volumeMounts workingDir"),
     ("ContainerPort", "containerPort hostIP hostPort name protocol"),
-    ("CronJobSpec", "concurrencyPolicy failedJobsHistoryLimit jobTemplate startingDeadlineSeconds successfulJobsHistoryLimit \
-        suspend timeZone"),
-    ("DaemonSetSpec", "revisionHistoryLimit selector template updateStrategy"),
+    ("CronJobSpec", "concurrencyPolicy failedJobsHistoryLimit jobTemplate schedule startingDeadlineSeconds \
+        successfulJobsHistoryLimit suspend timeZone"),
+    ("DaemonSetSpec", "minReadySeconds revisionHistoryLimit selector template updateStrategy"),
     ("DeploymentSpec", "minReadySeconds paused progressDeadlineSeconds replicas revisionHistoryLimit selector strategy template"),
     ("JobSpec", "activeDeadlineSeconds backoffLimit backoffLimitPerIndex completionMode completions managedBy manualSelector \
         maxFailedIndexes parallelism podFailurePolicy podReplacementPolicy selector suspend template ttlSecondsAfterFinished"),
@@ -37,47 +38,22 @@ const COVERED_FIELDS: [(&str, &str); 22] = [
         priorityClassName readinessGates restartPolicy schedulerName=default-scheduler schedulingGates securityContext serviceAccount serviceAccountName \
         setHostnameAsFQDN shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations topologySpreadConstraints volumes"),
     ("ReplicaSetSpec", "minReadySeconds replicas selector template"),
-    ("ReplicationController", ""),
+    ("ReplicationControllerSpec", "replicas selector template"),
     ("ResourceQuotaSpec", "hard"),
     ("RollingUpdateStatefulSetStrategy", "maxUnavailable=1 partition"),
     ("ServiceSpec", "allocateLoadBalancerNodePorts clusterIP clusterIPs externalIPs externalName externalTrafficPolicy \
         healthCheckNodePort internalTrafficPolicy ipFamilies ipFamilyPolicy=SingleStack loadBalancerClass loadBalancerIP \
         loadBalancerSourceRanges ports publishNotReadyAddresses selector sessionAffinity sessionAffinityConfig trafficDistribution type"),
-    ("StatefulSetSpec", "ordinals persistentVolumeClaimRetentionPolicy podManagementPolicy replicas revisionHistoryLimit selector \
-        serviceName template updateStrategy volumeClaimTemplates"),
-    ("StorageClass", "allowVolumeExpansion mountOptions parameters provisioner reclaimPolicy volumeBindingMode"),
+    ("StatefulSetSpec", "minReadySeconds ordinals persistentVolumeClaimRetentionPolicy podManagementPolicy replicas \
+        revisionHistoryLimit selector serviceName template updateStrategy volumeClaimTemplates"),
+    ("StorageClass", "allowVolumeExpansion allowedTopologies mountOptions parameters provisioner reclaimPolicy volumeBindingMode"),
     ("TopologySpreadConstraint", "labelSelector matchLabelKeys maxSkew minDomains nodeAffinityPolicy nodeTaintsPolicy topologyKey \
         whenUnsatisfiable"),
     ("Volume", "configMap downwardAPI emptyDir ephemeral hostPath image name nfs persistentVolumeClaim projected secret"),
 ];
 
-/// The fields that name another object: the struct, its field, and the object's kind. A Pod waits for
-/// a missing one, but not for a ServiceAccount or a PriorityClass.
-const REFERENCES: [(&str, &str, &str); 10] = [
-    ("PodSpec", "priorityClassName", "PriorityClass"),
-    ("PodSpec", "serviceAccount", "ServiceAccount"),
-    ("PodSpec", "serviceAccountName", "ServiceAccount"),
-    (
-        "PersistentVolumeClaimVolumeSource",
-        "claimName",
-        "PersistentVolumeClaim",
-    ),
-    ("ConfigMapEnvSource", "name", "ConfigMap"),
-    ("ConfigMapKeySelector", "name", "ConfigMap"),
-    ("ConfigMapVolumeSource", "name", "ConfigMap"),
-    ("SecretEnvSource", "name", "Secret"),
-    ("SecretKeySelector", "name", "Secret"),
-    ("SecretVolumeSource", "secretName", "Secret"),
-];
-
-const POD_SECURITY_LABEL: &str = "pod-security.kubernetes.io/enforce";
-
-/// Finds the manifest of an object by its kind and name, in the namespace of the manifest that is examined. An
-/// empty name finds any object of the kind.
-pub type Lookup<'a> = &'a dyn Fn(&str, &str) -> Option<Value>;
-
 /// The paths of the fields that are not simulated.
-pub fn uncovered_fields(manifest: &Value, lookup: Lookup<'_>) -> Vec<String> {
+pub fn uncovered_fields(manifest: &Value, has_nodes: bool) -> Vec<String> {
     let (parts, kind) = (structs(manifest), manifest["kind"].as_str().unwrap_or_default());
     if parts.is_empty() {
         let group = manifest["apiVersion"]
@@ -91,10 +67,10 @@ pub fn uncovered_fields(manifest: &Value, lookup: Lookup<'_>) -> Vec<String> {
         return if is_covered {
             Vec::new()
         } else {
-            let covered = if kind == "PriorityClass" {
-                "description preemptionPolicy value"
-            } else {
-                ""
+            let covered = match kind {
+                "PriorityClass" => "description preemptionPolicy value",
+                "HorizontalPodAutoscaler" => "spec",
+                _ => "",
             };
             unlisted_keys(manifest, covered)
         };
@@ -105,7 +81,6 @@ pub fn uncovered_fields(manifest: &Value, lookup: Lookup<'_>) -> Vec<String> {
         let mut keys = row
             .map(|row| unlisted_keys(part.value, row.1))
             .unwrap_or_default();
-        keys.extend(unresolved_references(part, lookup));
         keys.extend(uncovered_values(part, kind));
         // Without Nodes, every Pod runs on a placeholder.
         let rules: &[&str] = match part.name {
@@ -121,7 +96,7 @@ pub fn uncovered_fields(manifest: &Value, lookup: Lookup<'_>) -> Vec<String> {
             _ => &[],
         };
         for &rule in rules {
-            if !part.value[rule].is_null() && lookup("Node", "").is_none() {
+            if !part.value[rule].is_null() && !has_nodes {
                 keys.push(rule.to_owned());
             }
         }
@@ -157,26 +132,6 @@ fn unlisted_keys(value: &Value, covered: &str) -> Vec<String> {
         .collect()
 }
 
-fn unresolved_references(part: &Struct<'_>, lookup: Lookup<'_>) -> Vec<String> {
-    let rows = REFERENCES
-        .iter()
-        .filter(|row| row.0 == part.name && part.value["optional"] != true);
-    let keys = rows.filter_map(|&(_, field, kind)| {
-        let name = part.value[field].as_str().filter(|name| {
-            !["", "default", "system-cluster-critical", "system-node-critical"].contains(name)
-        })?;
-        let Some(found) = lookup(kind, name) else {
-            return (part.name == "PodSpec").then_some(field);
-        };
-        let key = part.value["key"].as_str()?;
-        ["data", "stringData"]
-            .iter()
-            .all(|section| found[section][key].is_null())
-            .then_some("key")
-    });
-    keys.map(str::to_owned).collect()
-}
-
 /// The fields whose coverage depends on their content.
 fn uncovered_values(&Struct { name, value, .. }: &Struct<'_>, kind: &str) -> Vec<String> {
     let key_if = |is_uncovered: bool, key: &str| Vec::from_iter(is_uncovered.then(|| key.to_owned()));
@@ -188,11 +143,17 @@ fn uncovered_values(&Struct { name, value, .. }: &Struct<'_>, kind: &str) -> Vec
                 .any(|mode| mode == "ReadWriteOncePod"),
             "accessModes",
         ),
-        "Namespace" => {
-            let level = &value["metadata"]["labels"][POD_SECURITY_LABEL];
+        // A schedule is read in UTC, which makes a difference only to its hours and days.
+        "CronJobSpec" => {
+            let zone = value["timeZone"].as_str().unwrap_or("UTC");
+            let mut later_fields = value["schedule"]
+                .as_str()
+                .unwrap_or_default()
+                .split_whitespace()
+                .skip(1);
             key_if(
-                level.is_string() && level != "privileged",
-                &format!("metadata.labels.{POD_SECURITY_LABEL}"),
+                !zone.ends_with("UTC") && !later_fields.all(|field| field == "*"),
+                "timeZone",
             )
         }
         "Pod" | "PodTemplateSpec" => {
@@ -215,6 +176,6 @@ fn uncovered_values(&Struct { name, value, .. }: &Struct<'_>, kind: &str) -> Vec
 fn unlisted_resources(hard: &Value) -> impl Iterator<Item = String> {
     let resources = hard.as_object().into_iter().flat_map(|hard| hard.keys());
     resources
-        .filter(|name| !["pods", "count/pods"].contains(&name.as_str()))
+        .filter(|name| !is_counted(name))
         .map(|name| format!("hard.{name}"))
 }

@@ -10,6 +10,7 @@ use kubeloupe_core::hash::Template;
 use kubeloupe_core::hash::internal::{Form, IntegerFormat, go_json, prepare};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
+use kubeloupe_core::sim::admission::complete_limit;
 use serde_json::{Value, json};
 
 const TYPE_DEPENDENT_FIELDS: [&str; 2] = ["allocateLoadBalancerNodePorts", "externalTrafficPolicy"];
@@ -83,12 +84,29 @@ fn spec_defaults(kind: &str, manifest: &Value, minor: u32) -> Value {
             "progressDeadlineSeconds": 600, "replicas": 1, "revisionHistoryLimit": 10,
             "strategy": rolling("strategy", json!({ "maxSurge": "25%", "maxUnavailable": "25%" })),
         }),
+        "HorizontalPodAutoscaler" => {
+            let target = json!({ "averageUtilization": 80, "type": "Utilization" });
+            let has_default = manifest["apiVersion"] == "autoscaling/v2" && spec["metrics"].is_null();
+            let metrics = json!([{ "resource": { "name": "cpu", "target": target }, "type": "Resource" }]);
+            json!({ "metrics": has_default.then_some(metrics), "minReplicas": 1 })
+        }
         "Job" => job_defaults(manifest, minor),
+        "LimitRange" => {
+            let mut limits = items(&spec["limits"]).to_vec();
+            limits.iter_mut().for_each(complete_limit);
+            json!({ "limits": limits })
+        }
         "PersistentVolume" => {
             json!({ "persistentVolumeReclaimPolicy": "Retain", "volumeMode": "Filesystem" })
         }
         "PersistentVolumeClaim" => json!({ "volumeMode": "Filesystem" }),
-        "ReplicaSet" | "ReplicationController" => json!({ "replicas": 1 }),
+        "ReplicaSet" => json!({ "replicas": 1 }),
+        "ReplicationController" => {
+            let selector = spec["selector"]
+                .is_null()
+                .then_some(&spec["template"]["metadata"]["labels"]);
+            json!({ "replicas": 1, "selector": selector })
+        }
         "Service" => {
             let port = |port: &Value| json!({ "protocol": "TCP", "targetPort": port["port"] });
             let ports = spec["ports"]

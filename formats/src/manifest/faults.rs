@@ -12,6 +12,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 
 const MAX_FAULTS: usize = 20;
+const MAX_PORT_NAME: usize = 15;
 
 /// The order is that in which the API server finds them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -80,6 +81,16 @@ pub fn field_faults(manifest: &Value, minor: u32) -> Vec<FieldFault> {
                 }),
         );
     }
+    faults.extend(
+        super::bounds::check(manifest)
+            .into_iter()
+            .map(|(path, cause)| FieldFault {
+                kind: FaultKind::Unsupported,
+                defect: Defect::Invalid,
+                message: format!("{path}: {cause}"),
+                path,
+            }),
+    );
     let stage = |fault: &FieldFault| fault.kind.min(FaultKind::Missing);
     let first_stage = faults.iter().map(stage).min();
     faults.retain(|fault| Some(stage(fault)) == first_stage);
@@ -215,6 +226,29 @@ fn dependent_faults(manifest: &Value, &Struct { name, value, .. }: &Struct<'_>) 
                 &format!(r#"Unsupported value: {policy}: supported values: "Always""#),
             );
         }
+        "ReplicationControllerSpec" => {
+            let (selector, labels) = (&value["selector"], &value["template"]["metadata"]["labels"]);
+            check(selector.is_null() && labels.is_null(), "selector", REQUIRED);
+            check(
+                selector
+                    .as_object()
+                    .into_iter()
+                    .flatten()
+                    .any(|(key, value)| labels[key] != *value),
+                "template.metadata.labels",
+                &format!("Invalid value: {labels}: `selector` does not match template `labels`"),
+            );
+        }
+        "ContainerPort" => check(
+            value["name"]
+                .as_str()
+                .is_some_and(|own| own.len() > MAX_PORT_NAME),
+            "name",
+            &format!(
+                "Invalid value: {}: must be no more than {MAX_PORT_NAME} characters",
+                value["name"]
+            ),
+        ),
         "PersistentVolumeClaimSpec" => {
             check(
                 is_empty(&value["accessModes"]),

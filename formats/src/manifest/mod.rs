@@ -6,6 +6,7 @@
 //! The core stores a manifest as text. When a request is sent, [`write`] applies its body to the [`current()`] manifest,
 //! validates the result, and reads from it what the controllers see.
 
+mod bounds;
 mod coverage;
 mod current;
 mod defaults;

@@ -62,7 +62,8 @@ pub(super) fn unsimulated_fields(
     let reads_fields = config.runs_reconcilers() || cluster.is_kind(object.kind, BUDGET);
     let is_whole = world.manifest(object).is_some_and(|manifest| manifest.is_whole);
     let read_from_manifest = match (controller.as_str(), world.is_whole(object)) {
-        ("resourcequota", _) if is_whole || !world.is_whole(object) => "spec.hard.pods spec.hard.count/pods",
+        ("resourcequota", _) if is_whole || !world.is_whole(object) => "spec.hard",
+        ("cronjob" | "horizontalpodautoscaler" | "limitrange", true) => "spec",
         ("job", true) => "spec.activeDeadlineSeconds",
         ("pod", true) => "spec.containers spec.initContainers spec.schedulingGates",
         ("service", true) => "spec",
@@ -80,7 +81,7 @@ pub(super) fn unsimulated_fields(
                 && !world.is_whole(object)
                 && change.is_in("spec.template")
         {
-            // These fields are read, but no volume is resized, only Pods are counted, and no revision is made.
+            // These fields are read, but no volume is resized, no scope is applied, and no revision is made.
             return false;
         }
         facts_fields(&object.facts).split(' ').any(|field| change.is_in(field))

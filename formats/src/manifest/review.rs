@@ -1,6 +1,6 @@
 //! Says where a manifest would behave differently in a real cluster.
 
-pub use super::coverage::{Lookup, uncovered_fields};
+pub use super::coverage::uncovered_fields;
 pub use super::faults::{FaultKind, FieldFault, field_faults};
 use crate::catalogue::Lang;
 use crate::error::WarningKind;
@@ -8,7 +8,6 @@ use crate::error::imported::is_assumed;
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::sim::Config;
 use serde_json::Value;
-use std::collections::BTreeMap;
 
 /// A note names at most this many fields.
 const MAX_FIELDS: usize = 3;
@@ -110,57 +109,25 @@ pub(crate) fn has_removed_version(manifest: &Value) -> bool {
         && ["DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"].contains(&kind)
 }
 
-/// The objects that a file lists, by kind, name and namespace.
-pub struct Listing<'m>(BTreeMap<[&'m str; 3], &'m Value>);
-
-impl<'m> Listing<'m> {
-    pub fn new(all: &'m [Value]) -> Self {
-        let entries = all.iter().rev().map(|object| {
-            let fields = [
-                &object["kind"],
-                &object["metadata"]["name"],
-                &object["metadata"]["namespace"],
-            ];
-            (fields.map(|field| field.as_str().unwrap_or_default()), object)
+/// The note for one of the objects of a file. Unless it is applied, an object can state only the fields that matter, so
+/// only its wrong fields are reported.
+pub fn review(manifest: &Value, minor: u32, is_applied: bool, has_nodes: bool) -> Option<Remark> {
+    (!is_assumed(manifest)).then_some(())?;
+    if is_applied && has_removed_version(manifest) {
+        let version = manifest["apiVersion"].as_str()?;
+        return Some(Remark {
+            path: "apiVersion".into(),
+            warning: WarningKind::RemovedApiVersion {
+                object: kind_and_name(manifest),
+                version: version.into(),
+            },
         });
-        Listing(entries.collect())
     }
-
-    /// A [`Lookup`] for the references of `manifest`.
-    fn find(&self, manifest: &Value, kind: &str, name: &str) -> Option<Value> {
-        let namespace = manifest["metadata"]["namespace"]
-            .as_str()
-            .filter(|_| kind != "PriorityClass" && !name.is_empty());
-        let (key, object) = self
-            .0
-            .range([kind, name, namespace.unwrap_or_default()]..)
-            .next()?;
-        let is_named = key[1] == name && (kind == "PriorityClass" || key[2] == namespace.unwrap_or_default());
-        (key[0] == kind && (name.is_empty() || is_named)).then(|| Value::clone(object))
-    }
-
-    /// The note for one of the objects. Unless it is applied, an object can state only the fields that matter, so only
-    /// its wrong fields are reported.
-    pub fn review(&self, manifest: &Value, minor: u32, is_applied: bool) -> Option<Remark> {
-        (!is_assumed(manifest)).then_some(())?;
-        if is_applied && has_removed_version(manifest) {
-            let version = manifest["apiVersion"].as_str()?;
-            return Some(Remark {
-                path: "apiVersion".into(),
-                warning: WarningKind::RemovedApiVersion {
-                    object: kind_and_name(manifest),
-                    version: version.into(),
-                },
-            });
-        }
-        let (mut faults, is_sketch) = (field_faults(manifest, minor), is_sketch(&manifest["spec"]));
-        faults.retain(|fault| fault.kind != FaultKind::Missing || is_applied && !is_sketch);
-        let lookup = |kind: &str, name: &str| self.find(manifest, kind, name);
-        // A drawn ReplicationController is completed, and then works.
-        let is_examined = is_applied && !(is_sketch && manifest["kind"] == "ReplicationController");
-        let uncovered = || is_examined.then(|| uncovered_fields(manifest, &lookup));
-        Remark::of_faults(manifest, &faults).or_else(|| Remark::of_uncovered(manifest, &uncovered()?))
-    }
+    let mut faults = field_faults(manifest, minor);
+    let is_complete = is_applied && !is_sketch(&manifest["spec"]);
+    faults.retain(|fault| fault.kind != FaultKind::Missing || is_complete);
+    let uncovered = || is_applied.then(|| uncovered_fields(manifest, has_nodes));
+    Remark::of_faults(manifest, &faults).or_else(|| Remark::of_uncovered(manifest, &uncovered()?))
 }
 
 /// Whether the manifest is that of a workload whose controller does not run. That has the name of its kind.

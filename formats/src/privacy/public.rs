@@ -4,6 +4,7 @@ use crate::dump::is_custom_group;
 use crate::manifest::kinds::group_of;
 use crate::manifest::schema;
 use crate::wire::is_workload_annotation;
+use kubeloupe_core::controllers::internal::parameter_paths;
 use kubeloupe_core::kept_fields::{CUSTOM_RESOURCE_FIELDS, annotations_read, fields_read};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -145,6 +146,8 @@ pub(super) enum Rule {
     Names,
     /// A map from names to values with this rule.
     Map(&'static Rule),
+    /// A parameter of a StorageClass. Only those that decide where its volumes can be used are public.
+    Parameter,
     Number,
     Quantity,
     Schedule,
@@ -279,6 +282,12 @@ impl Rule {
             }
             Rule::Whole if is_among(PRIVATE_FIELDS, key) => Some(Rule::Private),
             Rule::Whole => is_key(key).then_some(Rule::Whole),
+            Rule::Map(Rule::Parameter)
+                if parameter_paths().any(|path| path.strip_prefix("parameters.") == Some(key)) =>
+            {
+                Some(Rule::Name)
+            }
+            Rule::Map(Rule::Parameter) => is_key(key).then_some(Rule::Private),
             Rule::Map(values) => is_key(key).then_some(*values),
             Rule::Annotations => Rule::of_annotation(key),
             _ => None,
@@ -309,6 +318,7 @@ impl Rule {
             ("CronJobSpec", "schedule", _) => Rule::Schedule,
             ("HostPathVolumeSource", "path", _) => Rule::HostPath,
             ("HTTPHeader" | "PodDNSConfigOption", _, _) => Rule::Private,
+            ("StorageClass", "parameters", _) => Rule::Map(&Rule::Parameter),
             ("Toleration", "value", _) => Rule::Name,
             (_, _, "map[string]Quantity") => Rule::Map(&Rule::Quantity),
             (_, _, "map[string]string") if is_among(TEXT_FIELDS, key) => Rule::Map(&Rule::Name),

@@ -55,6 +55,8 @@ pub(super) fn describe_action(cluster: &Cluster, action: &Action) -> String {
             )
         }
         Action::Wake(Agent::CrdCleanup(key)) => format!("cleanup {}", ObjectRef::of_key(cluster, key)),
+        Action::Wake(Agent::Scheduler(key)) => format!("schedule {}", ObjectRef::of_key(cluster, key)),
+        Action::Wake(Agent::QuotaResync(key)) => format!("recount {}", ObjectRef::of_key(cluster, key)),
         Action::Wake(Agent::PodStart(key)) => format!("start {}", ObjectRef::of_key(cluster, key)),
         Action::Fault(Fault::Lag { kind, by: delay }) => {
             format!(

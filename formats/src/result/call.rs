@@ -129,6 +129,7 @@ pub fn actor_id(actor: Actor) -> &'static str {
         Actor::GarbageCollector => "garbagecollector",
         Actor::NamespaceController => "namespace",
         Actor::Kubelet => "kubelet",
+        Actor::Scheduler => "scheduler",
         Actor::FinalizerController => "finalizer",
         Actor::Reconciler(id) => id.name(),
         Actor::CrdCleanup => "crdcleanup",

@@ -32,6 +32,7 @@ impl EventResult {
         let (event_type, reason) = match record.reason {
             EventReason::OwnerRefInvalidNamespace { .. } => ("Warning", "OwnerRefInvalidNamespace"),
             EventReason::RegisteredNode => ("Normal", "RegisteredNode"),
+            EventReason::Scheduled { .. } => ("Normal", "Scheduled"),
             EventReason::RemovingNode => ("Normal", "RemovingNode"),
             EventReason::NodeNotReady => ("Normal", "NodeNotReady"),
             EventReason::PodNodeNotReady => ("Warning", "NodeNotReady"),

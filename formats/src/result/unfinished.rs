@@ -72,9 +72,34 @@ pub(crate) struct MissingPods {
     pub(crate) reference: String,
     pub(crate) desired: usize,
     pub(crate) current: usize,
+    /// If the API server refuses the others, a sentence in English that says why.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    message: Option<String>,
+    #[serde(skip)]
+    explanation: Explanation,
 }
 
-fn missing_pods(world: &World) -> Vec<MissingPods> {
+impl MissingPods {
+    pub(super) fn describe_cause(&self, lang: Lang) -> Option<String> {
+        self.explanation.describe(lang)
+    }
+}
+
+/// Why a Pod is missing or Pending, and whether `assume` would supply what the cluster lacks.
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct Explanation {
+    cause: Option<Cause>,
+    lack: Option<Lack>,
+}
+
+impl Explanation {
+    fn describe(&self, lang: Lang) -> Option<String> {
+        let lack = self.lack.as_ref().map(|lack| lack.describe_cause(lang));
+        lack.or_else(|| Some(self.cause.as_ref()?.describe(lang)))
+    }
+}
+
+fn missing_pods(world: &World, lacks: &[Lack]) -> Vec<MissingPods> {
     let mut counts = Map::<_, usize>::default();
     for object in world.api().objects().filter(|object| !object.meta.is_deleting()) {
         if let (Facts::Pod(pod), Some(owner)) = (
@@ -97,10 +122,23 @@ fn missing_pods(world: &World) -> Vec<MissingPods> {
             && world
                 .gaps()
                 .is_none_or(|gaps| !gaps.incomplete.contains(&set.meta.uid));
-        (is_synced && current < desired).then(|| MissingPods {
+        (is_synced && current < desired).then_some(())?;
+        let owner = kubeloupe_core::controllers::workloads::controller_of(set)
+            .map_or(set.meta.name, |owner| owner.name);
+        let is_own = |lack: &&Lack| (lack.pod.namespace, lack.pod.name) == (set.meta.namespace, owner);
+        let explanation = Explanation {
+            cause: world
+                .has_refused_pods()
+                .then(|| Cause::of_refusal(world, set))
+                .flatten(),
+            lack: lacks.iter().find(is_own).cloned(),
+        };
+        Some(MissingPods {
             reference: key_display_name(world.cluster(), set.key()),
             desired,
             current,
+            message: explanation.describe(Lang::En),
+            explanation,
         })
     });
     sets.collect()
@@ -149,16 +187,12 @@ pub(crate) struct PendingPod {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     message: Option<String>,
     #[serde(skip)]
-    cause: Option<Cause>,
-    #[serde(skip)]
-    lack: Option<Lack>,
+    explanation: Explanation,
 }
 
 impl PendingPod {
-    /// What the cluster lacks, and whether `assume` would supply it.
     pub(super) fn describe_cause(&self, lang: Lang) -> Option<String> {
-        let lack = self.lack.as_ref().map(|lack| lack.describe_cause(lang));
-        lack.or_else(|| Some(self.cause.as_ref()?.describe(lang)))
+        self.explanation.describe(lang)
     }
 }
 
@@ -175,7 +209,7 @@ impl UnfinishedWork {
             .into_iter()
             .map(|rollout| UnfinishedRollout::of(world, rollout));
         let pods = world.pending_pods();
-        let lacks = if pods.is_empty() {
+        let lacks = if pods.is_empty() && !world.has_refused_pods() {
             Vec::new()
         } else {
             find_lacks(scenario, world)
@@ -183,6 +217,10 @@ impl UnfinishedWork {
         let lacks_by_pod: Map<_, _> = lacks.iter().map(|lack| (lack.pod, lack)).collect();
         let missing = world.missing_requirements(&Vec::from_iter(pods.iter().map(|pod| pod.0)));
         let pods = pods.into_iter().zip(missing).map(|((pod, reason), missing)| {
+            let obstacle = world
+                .api()
+                .get(&pod)
+                .and_then(|pod| Cause::of_obstacle(world, pod, reason));
             let (reason, claim) = match reason {
                 PendingReason::ClaimGone(claim) => ("claim-gone", Some(claim)),
                 PendingReason::ClaimTerminating(claim) => ("claim-terminating", Some(claim)),
@@ -191,28 +229,32 @@ impl UnfinishedWork {
                 PendingReason::ConfigurationMissing => ("configuration-missing", None),
                 PendingReason::NodeUnresponsive => ("node-unresponsive", None),
                 PendingReason::VolumeAttached => ("volume-attached", None),
+                PendingReason::VolumeInUse(_) => ("volume-in-use", None),
+                PendingReason::NodeMissing => ("node-missing", None),
+                PendingReason::KeyMissing => ("key-missing", None),
                 PendingReason::NoRoom => ("no-room", None),
                 PendingReason::AntiAffinity => ("anti-affinity", None),
                 PendingReason::Other => ("other", None),
             };
             let missing = missing.filter(|_| claim.is_none());
-            let mut pending = PendingPod {
+            let explanation = Explanation {
+                cause: missing.and_then(Cause::of_requirement).or(obstacle),
+                lack: lacks_by_pod.get(&pod).map(|&lack| lack.clone()),
+            };
+            PendingPod {
                 reference: name(pod),
                 reason,
                 blocked_by: claim.map(name),
-                message: None,
-                cause: missing.and_then(Cause::of_requirement),
-                lack: lacks_by_pod.get(&pod).map(|&lack| lack.clone()),
-            };
-            pending.message = pending.describe_cause(Lang::En);
-            pending
+                message: explanation.describe(Lang::En),
+                explanation,
+            }
         });
         UnfinishedWork {
             unfinished_rollouts: rollouts.collect(),
             pending_pods: pods.collect(),
             workloads: Vec::new(),
             workload_notes: Vec::new(),
-            missing_pods: missing_pods(world),
+            missing_pods: missing_pods(world, &lacks),
             drains: drain_reports(&drain_impact(world, quiescent)),
             owner_changes: owner_changes.to_vec(),
         }

@@ -32,7 +32,16 @@ pub(super) fn describe_unfinished(
         .map(|rollout| rollout.sentence(lang));
     let missing = work.missing_pods.iter().map(|set| {
         let (object, current, desired) = (&set.reference, set.current.to_string(), set.desired.to_string());
-        if events
+        if let Some(cause) = set.describe_cause(lang) {
+            tr!(
+                lang,
+                unfinished_pods_refused_because,
+                object = object,
+                current = current,
+                desired = desired,
+                cause = cause
+            )
+        } else if events
             .iter()
             .any(|event| event.reference == *object && event.reason == "FailedCreate")
         {

@@ -7,7 +7,6 @@ pub mod application;
 mod applied;
 mod derive;
 mod drain;
-mod duration;
 mod expectation;
 mod fault;
 mod fields;
@@ -58,7 +57,6 @@ pub(crate) use internal::*;
 #[doc(hidden)]
 pub mod internal {
     pub use super::amend::with_actions;
-    pub use super::duration::parse_duration;
     pub use super::expectation::{Comparison, Expectation, Operator};
     pub use super::generate::Topology;
     pub use super::initial_object::read_initial_object;
@@ -73,6 +71,7 @@ pub mod internal {
     };
     pub use super::value::{has_section, locate, read_tree, read_trees};
     pub use crate::result::run::ScenarioRun;
+    pub use kubeloupe_core::object::internal::parse_duration;
 }
 
 /// A scenario that is ready to run.

@@ -69,10 +69,10 @@ pub fn next_step(
     let next_timer = match next_world_action {
         Some(Action::Advance) => world.next_due(),
         Some(action) => return NextStep::Own(action),
-        // While waiting for the next action, stop at each timer, because idle nodes still send heartbeats, and the
-        // namespace controller keeps retrying a failed discovery.
-        None if next_action_time.is_some()
-            && (world.nodes().is_some() || world.cluster().discovery_failure.is_some()) =>
+        // While time passes for another reason, stop at each timer. Idle nodes still send heartbeats, the namespace
+        // controller keeps retrying a failed discovery, and CronJobs fire.
+        None if next_action_time.is_some() && world.has_idle_timers()
+            || until.is_some() && world.has_scheduled_work() =>
         {
             world.next_due()
         }

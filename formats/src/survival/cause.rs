@@ -7,8 +7,9 @@ use kubeloupe_core::controllers::node_lifecycle::{
     Limiter, ZoneState, names_if_comparison_operators_enabled, tolerated_for,
 };
 use kubeloupe_core::controllers::workloads::is_active;
-use kubeloupe_core::object::{Duration, Facts, Name, Object, ObjectKey};
+use kubeloupe_core::object::{Duration, Facts, Name, Object};
 use kubeloupe_core::sim::World;
+use kubeloupe_core::sim::admission::Refusal;
 use kubeloupe_core::sim::unfinished::{FilterFailure, MissingRequirement, PendingReason};
 
 /// If the Pods of a workload have several causes, the one that comes last here stands for all.
@@ -24,6 +25,8 @@ pub enum Cause {
     ReplacedAfter(Duration),
     /// Its Pods were replaced, and had to wait longest for something other than a toleration.
     Waited(Wait, Duration),
+    /// After a longer wait, a replacement took this long to start.
+    SlowStart(Box<Cause>, Duration),
     /// This Pod stayed Terminating until something else removed it.
     Removed(String),
     Returned,
@@ -98,9 +101,11 @@ impl Cause {
             .get(name)
             .filter(|node| is_down || !is_ready(&node.facts) && !nodes.has_returned(name))
         else {
-            return match world.is_start_blocked(pod) && !world.awaits_containers(pod) {
-                true => Cause::Pending("", String::new()),
-                false => Cause::Starting,
+            let is_stuck = world.is_start_blocked(pod) && !world.awaits_containers(pod);
+            return if is_stuck || Cause::of_failing_probe(world, pod).is_some() {
+                Cause::Pending("", String::new())
+            } else {
+                Cause::Starting
             };
         };
         let taints = Vec::from_iter(
@@ -153,17 +158,54 @@ impl Cause {
     }
 
     pub(super) fn of_missing_configuration(world: &World, pod: &Object) -> Option<Self> {
-        Some(Cause::of_missing_object(
-            world,
-            "configuration",
-            world.missing_configuration(pod)?,
+        let (cluster, key) = (world.cluster(), world.missing_configuration(pod)?);
+        let [kind, name] = [cluster.kinds.get(key.kind).kind, key.name].map(|name| cluster.names.text(name));
+        Some(Cause::Pending("configuration", format!("{kind} {name}")))
+    }
+
+    /// Why the API server refuses the next Pod of a workload.
+    pub(crate) fn of_refusal(world: &World, workload: &Object) -> Option<Self> {
+        let (refusal, subject) = world.refusal_of(workload)?;
+        let id = match refusal {
+            Refusal::MissingObject(_) | Refusal::MissingParameter(_) => "refused-reference",
+            Refusal::LimitRange | Refusal::DefaultBelowRequest => "refused-bounds",
+            Refusal::PodSecurity => "refused-security",
+            Refusal::MissingResources(_) => "refused-resources",
+            Refusal::QuotaUsedUp(_) => "refused-quota",
+        };
+        Some(Cause::Pending(id, subject))
+    }
+
+    fn of_failing_probe(world: &World, pod: &Object) -> Option<Self> {
+        world
+            .cluster()
+            .names
+            .text(world.fields_json(pod))
+            .contains("failingProbe\":\"")
+            .then_some(())?;
+        Some(Cause::Pending(
+            "probe",
+            world.fields(pod)["status"]["failingProbe"]
+                .as_str()?
+                .to_lowercase(),
         ))
     }
 
-    pub(super) fn of_missing_object(world: &World, id: &'static str, key: ObjectKey) -> Self {
-        let cluster = world.cluster();
-        let [kind, name] = [cluster.kinds.get(key.kind).kind, key.name].map(|name| cluster.names.text(name));
-        Cause::Pending(id, format!("{kind} {name}"))
+    /// What keeps the kubelet from starting a Pod, unless that is a missing object.
+    pub(crate) fn of_obstacle(world: &World, pod: &Object, reason: PendingReason) -> Option<Self> {
+        let text = |name| world.cluster().names.text(name).to_owned();
+        Some(match reason {
+            PendingReason::VolumeInUse(holder) => Cause::Pending("in-use", text(holder.name)),
+            PendingReason::NodeMissing => Cause::Pending("missing-node", text(node_of(pod))),
+            PendingReason::KeyMissing => {
+                let missing = world.missing_key(pod)?;
+                Cause::Pending(
+                    "missing-key",
+                    format!("{} {}/{}", missing.kind, missing.name, missing.key),
+                )
+            }
+            _ => return None,
+        })
     }
 
     pub(crate) fn of_requirement(missing: MissingRequirement) -> Option<Self> {
@@ -182,8 +224,9 @@ impl Cause {
 
     /// What the cluster lacks, or else the reason of the node that passes the most filters.
     pub(super) fn of_pending_pod(world: &World, nodes: &NodeStates, pod: &Object) -> Self {
-        let missing = world.missing_requirements(&[pod.key()]).pop().flatten();
-        if let Some(cause) = missing.and_then(Cause::of_requirement) {
+        let missing = || world.missing_requirements(&[pod.key()]).pop().flatten();
+        if let Some(cause) = Cause::of_failing_probe(world, pod).or_else(|| Cause::of_requirement(missing()?))
+        {
             return cause;
         }
         let failures = match node_of(pod) {
@@ -211,21 +254,18 @@ impl Cause {
         let reason = reasons
             .max_by_key(|reason| reason.0)
             .filter(|_| !failures.iter().any(Vec::is_empty));
-        let (_, id, name) = reason.unwrap_or_else(|| {
-            match world
-                .pending_pods()
-                .iter()
-                .find(|pending| pending.0 == pod.key())
-                .map(|pending| pending.1)
-            {
+        let (id, name) = match reason {
+            Some((_, id, name)) => (id, name),
+            None => match world.pending_reason(pod) {
+                Some(reason) if let Some(cause) = Cause::of_obstacle(world, pod, reason) => return cause,
                 Some(PendingReason::ClaimGone(claim) | PendingReason::ClaimTerminating(claim)) => {
-                    (0, "claim", claim.name)
+                    ("claim", claim.name)
                 }
-                Some(PendingReason::VolumeAttached) => (0, "attached", Name::EMPTY),
-                Some(PendingReason::Unschedulable) => (0, "unbound", Name::EMPTY),
-                _ => (0, "unready", Name::EMPTY),
-            }
-        });
+                Some(PendingReason::VolumeAttached) => ("attached", Name::EMPTY),
+                Some(PendingReason::Unschedulable) => ("unbound", Name::EMPTY),
+                _ => ("unready", Name::EMPTY),
+            },
+        };
         Cause::Pending(id, world.cluster().names.text(name).to_owned())
     }
 }

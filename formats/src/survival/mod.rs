@@ -51,6 +51,8 @@ pub struct Survival {
     /// The Pods that the scheduler or a kubelet has tried to start since then.
     retried_pods: Set<ObjectKey>,
     unknowns: Vec<Unknown>,
+    /// How many of [`World::reached`] are among the unknowns.
+    reached_count: usize,
     is_too_large: bool,
 }
 
@@ -66,8 +68,10 @@ pub struct Workload {
     working_pods: Vec<(Name, Name)>,
     /// The node on which it last lost a Pod.
     lost_node: Option<Name>,
-    /// Whether a zonal volume has kept a Pod Pending, and whether Pods on two nodes have used one.
-    volume_use: [bool; 2],
+    /// Whether a volume that is assumed to belong to one zone has kept a Pod Pending.
+    awaits_zonal_disk: bool,
+    /// Whether the run has met something that is not simulated, and that decides what becomes of its Pods.
+    is_unknown: bool,
     /// Where all its Pods were when it first went down.
     exposure: Option<Exposure>,
     /// The wait in which the last of its Pods on failed nodes is.
@@ -132,7 +136,7 @@ impl Survival {
             )
         };
         let is_write = |effect: &Effect| matches!(effect, Effect::Written { after, .. } if !matches!(after.facts, Facts::Lease(_)));
-        if let Action::Wake(Agent::PodStart(pod)) = action {
+        if let Action::Wake(Agent::Scheduler(pod) | Agent::PodStart(pod)) = action {
             self.retried_pods.insert(*pod);
         }
         self.concerns_all |= action.is_input() || effects.iter().any(is_decision);
@@ -168,6 +172,18 @@ impl Survival {
                 });
             }
         }
+        if !self.disruptions.is_empty()
+            && std::mem::replace(&mut self.reached_count, world.reached().len()) < self.reached_count
+        {
+            for unknown in Unknown::of_reached(world) {
+                let mut workloads = self.workloads.iter_mut();
+                if let Some(workload) = workloads.find(|workload| workload.is(&unknown.object)) {
+                    workload.is_unknown = true;
+                }
+                self.unknowns.retain(|other| other.object != unknown.object);
+                self.unknowns.push(unknown);
+            }
+        }
         let retried_pods = std::mem::take(&mut self.retried_pods);
         for (&id, &index) in self.indexes.iter() {
             let (workload, members) = (
@@ -200,6 +216,13 @@ impl Survival {
         if self.waits.last().map_or(&None, |last| &last.2) != &wait {
             self.waits.push((position, time, wait));
         }
+    }
+
+    /// The workloads for which the run has met something that is not simulated.
+    pub fn reached(&self) -> impl Iterator<Item = &Unknown> {
+        self.unknowns
+            .iter()
+            .filter(|unknown| matches!(unknown.reason, UnknownReason::Unsimulated(_)))
     }
 
     /// The index of a Pod's workload, once that has been sampled.
@@ -315,7 +338,11 @@ impl Workload {
                     .iter()
                     .map(|pod| (Cause::of_pod(world, nodes, members, &self.kind, pod), *pod)),
             );
-            self.wait = longest_wait(causes.iter().map(|entry| entry.0.clone()).filter(Cause::is_wait));
+            let is_shown = |(cause, pod): &&(Cause, &Object)| {
+                cause.is_wait()
+                    || *cause == Cause::Starting && self.lost_node.is_some() && world.awaits_containers(pod)
+            };
+            self.wait = longest_wait(causes.iter().filter(is_shown).map(|entry| entry.0.clone()));
             match (
                 causes.into_iter().max_by(|one, other| one.0.cmp(&other.0)),
                 previous,
@@ -323,27 +350,22 @@ impl Workload {
                 (Some((Cause::Pending(..), _)), Some(previous)) if is_unchanged => previous.cause.clone(),
                 (Some((Cause::Pending(..), pod)), _) => {
                     let cause = Cause::of_pending_pod(world, nodes, pod);
-                    self.volume_use[0] = self.volume_use[0]
-                        || matches!(cause, Cause::Pending("volume", _)) && world.zonal_volume_use(pod)[0];
+                    self.awaits_zonal_disk = self.awaits_zonal_disk
+                        || matches!(cause, Cause::Pending("volume", _)) && world.has_assumed_zonal_disk(pod);
                     cause
                 }
                 (Some((Cause::NotCreated, _)) | None, _) if members.is_incomplete(world) => Cause::Incomplete,
                 (Some((Cause::NotCreated, _)) | None, _)
-                    if let Some(key) = members.owner.and_then(|owner| world.missing_for_admission(owner)) =>
+                    if world.has_refused_pods()
+                        && let Some(cause) =
+                            members.owner.and_then(|owner| Cause::of_refusal(world, owner)) =>
                 {
-                    Cause::of_missing_object(world, "missing-for-admission", key)
+                    cause
                 }
                 (Some((cause, _)), _) => cause,
                 (None, _) => Cause::of_missing_pod(&self.kind),
             }
         } else if let Some(node) = self.lost_node {
-            if previous.is_some_and(WorkloadState::is_short) {
-                let mut new_pods = working
-                    .iter()
-                    .zip(&pods)
-                    .filter(|(_, id)| !self.working_pods.contains(id));
-                self.volume_use[1] |= new_pods.any(|(pod, _)| world.zonal_volume_use(pod)[1]);
-            }
             let could_move_back = nodes.state(node) == NodeState::Healthy
                 && previous.is_some_and(|state| !state.is_short() && state.cause != Cause::Returned);
             match (previous.filter(|state| !state.is_short()), nodes.state(node)) {

@@ -1,6 +1,8 @@
 //! Judges each workload, and puts the result and its cause into words.
 
-use super::{Cause, Disruption, NodeState, Sample, Survival, Unknown, Wait, Workload, WorkloadState};
+use super::{
+    Cause, Disruption, NodeState, Sample, Survival, Unknown, UnknownReason, Wait, Workload, WorkloadState,
+};
 use crate::text::Lang;
 use kubeloupe_core::object::{Duration, Time};
 use serde::Serialize;
@@ -117,6 +119,8 @@ impl Cause {
                 ("replaced-after", "heartbeats#case-faster-failover")
             }
             Cause::Waited(Wait::Gate, _) => ("replaced-after", "zones"),
+            Cause::SlowStart(cause, _) => cause.id_and_article(),
+            Cause::Waited(Wait::Quota, _) => ("replaced-after", "controller"),
             Cause::Waited(Wait::Detach, _) => ("replaced-after", "dead-node"),
             Cause::Waited(Wait::Start, _) => ("replaced", "drain"),
             Cause::Removed(_) => ("removed", "dead-node#case-terminating"),
@@ -128,7 +132,11 @@ impl Cause {
             Cause::Gate => ("gate", "zones"),
             Cause::Noticing => ("noticing", "heartbeats"),
             // A cause that names what is missing has the id of the general one.
-            Cause::Pending("missing-for-admission", _) => ("not-created", "controller"),
+            Cause::Pending(id, _) if id.starts_with("refused") => ("not-created", "controller"),
+            Cause::Pending("missing-key", _) => ("configuration", "rollout"),
+            Cause::Pending("missing-node", _) => ("pinned", "zone-failure#case-no-node"),
+            Cause::Pending("in-use", _) => ("attached", "rollout"),
+            Cause::Pending("probe", _) => ("unready", "rollout"),
             Cause::Pending("missing-storage" | "missing-volume", _) => ("unbound", "claims"),
             Cause::Pending("missing-label", _) => ("selector", "zone-failure#case-no-node"),
             Cause::Pending("missing-resource", _) => ("room", "zone-failure#case-no-node"),
@@ -165,6 +173,7 @@ impl Cause {
     pub fn describe(&self, lang: Lang) -> String {
         let detail = match self {
             &Cause::Waited(wait, length) => return describe_wait(wait, length, lang),
+            Cause::SlowStart(cause, length) => return with_slow_start(&cause.describe(lang), *length, lang),
             Cause::OneZone(name)
             | Cause::NotMovedBack(name)
             | Cause::Pending(_, name)
@@ -180,6 +189,15 @@ impl Cause {
         };
         tr!(lang, survival_cause, cause = cause, detail = detail)
     }
+}
+
+fn with_slow_start(cause: &str, length: Duration, lang: Lang) -> String {
+    tr!(
+        lang,
+        survival_slow_start,
+        cause = cause,
+        time = format_wait(lang, length)
+    )
 }
 
 fn describe_wait(wait: Wait, length: Duration, lang: Lang) -> String {
@@ -226,6 +244,9 @@ impl Verdict<'_> {
         };
         let cause = match &self.state.cause {
             &Cause::ReplacedAfter(length) => describe_wait(Wait::Toleration, length, lang),
+            Cause::SlowStart(cause, start) if let Cause::ReplacedAfter(length) = **cause => {
+                with_slow_start(&describe_wait(Wait::Toleration, length, lang), *start, lang)
+            }
             cause => cause.describe(lang),
         };
         tr!(
@@ -250,7 +271,8 @@ impl Verdict<'_> {
         );
         match (self.severity, self.is_lasting) {
             (Severity::Down | Severity::Degraded, _)
-                if matches!(self.state.cause, Cause::Operator | Cause::Incomplete) =>
+                if self.workload.is_unknown
+                    || matches!(self.state.cause, Cause::Operator | Cause::Incomplete) =>
             {
                 "unknown"
             }
@@ -492,25 +514,22 @@ impl Survival {
 
     /// What the results up to `position` assume about volumes and races.
     pub fn assumptions(&self, position: usize, lang: Lang) -> Vec<String> {
-        let notes = [0, 1].map(|usage| {
-            let is_shown =
-                |state: &WorkloadState| state.is_affected && (!state.is_short() || state.cause.can_last());
-            let mut verdicts = self.verdicts(position, Time::START);
-            verdicts.retain(|verdict| verdict.workload.volume_use[usage] && is_shown(verdict.state));
-            (!verdicts.is_empty()).then(|| {
-                tr!(
-                    lang,
-                    survival_volume_note,
-                    shared = usage == 1,
-                    names = Self::names(&verdicts, MAX_NAMES, lang)
-                )
-            })
+        let is_shown =
+            |state: &WorkloadState| state.is_affected && (!state.is_short() || state.cause.can_last());
+        let mut verdicts = self.verdicts(position, Time::START);
+        verdicts.retain(|verdict| verdict.workload.awaits_zonal_disk && is_shown(verdict.state));
+        let disks = (!verdicts.is_empty()).then(|| {
+            tr!(
+                lang,
+                survival_volume_note,
+                names = Self::names(&verdicts, MAX_NAMES, lang)
+            )
         });
         let wait = self.waits.iter().rfind(|wait| wait.0 <= position);
         let is_race = wait.is_some_and(|wait| wait.2 == Some(Cause::GateClosed))
             || self.race_position.is_some_and(|since| since <= position);
         let race = is_race.then(|| tr!(lang, survival_gate_race).to_owned());
-        notes.into_iter().flatten().chain(race).collect()
+        disks.into_iter().chain(race).collect()
     }
 
     /// What the results assume, and what they leave out.
@@ -556,11 +575,13 @@ impl Survival {
             let verdict = verdicts
                 .iter()
                 .find(|verdict| verdict.workload.is(&unknown.object));
-            verdict.is_none_or(|verdict| verdict.state.is_affected && verdict.severity != Severity::Down)
+            verdict.is_none_or(|verdict| {
+                verdict.workload.is_unknown || verdict.state.is_affected && verdict.severity != Severity::Down
+            })
         };
         self.unknowns
             .iter()
-            .filter(|_| has_failure)
+            .filter(|unknown| has_failure || matches!(unknown.reason, UnknownReason::Unsimulated(_)))
             .filter(matters)
             .collect()
     }

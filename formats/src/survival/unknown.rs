@@ -83,6 +83,8 @@ pub enum UnknownReason {
     InlineDisk,
     /// One of its Pods is on a Node without a zone.
     NoZone,
+    /// Its Pods depend on something that is not simulated. This is an id from [`World::reached`].
+    Unsimulated(&'static str),
 }
 
 impl UnknownReason {
@@ -99,12 +101,14 @@ impl UnknownReason {
             Self::MissingVolume(_) => "missing-volume",
             Self::InlineDisk => "inline-disk",
             Self::NoZone => "no-zone",
+            Self::Unsimulated(_) => "unsimulated",
         }
     }
 
     /// `count` is the number of objects that the sentence is about.
     pub fn describe(&self, count: usize, lang: Lang) -> String {
         let claim = match self {
+            Self::Unsimulated(reason) => return tr!(lang, survival_unsimulated, reason = *reason),
             Self::AssumedClaim(name) | Self::MissingClaim(name) | Self::MissingVolume(name) => name,
             _ => "",
         };
@@ -150,6 +154,17 @@ impl Unknown {
         unknowns.fold(Vec::new(), |mut distinct, unknown| {
             distinct.extend((!distinct.contains(&unknown)).then_some(unknown));
             distinct
+        })
+    }
+
+    /// The workloads for which a run has met something that is not simulated.
+    pub fn of_reached(world: &World) -> impl Iterator<Item = Self> {
+        let reached = world.reached();
+        reached.map(|(key, reason)| {
+            Unknown::new(
+                ObjectRef::of_key(world.cluster(), &key),
+                UnknownReason::Unsimulated(reason),
+            )
         })
     }
 

@@ -48,13 +48,11 @@ pub fn find_unstarted(world: &World) -> impl Iterator<Item = Unstarted> {
         );
         (ready < wanted).then_some(())?;
         let cause = match members.pods.iter().find(|pod| !is_healthy(pod)) {
-            None => Cause::NotCreated,
-            Some(pod)
-                if node_of(pod) != Name::EMPTY && world.missing_requirements(&[pod.key()]) == [None] =>
-            {
-                Cause::Starting
-            }
-            Some(pod) => Cause::of_pending_pod(world, &NodeStates::default(), pod),
+            None => Cause::of_refusal(world, workload).unwrap_or(Cause::NotCreated),
+            Some(pod) => match Cause::of_pending_pod(world, &NodeStates::default(), pod) {
+                Cause::Pending("unready", _) if node_of(pod) != Name::EMPTY => Cause::Starting,
+                cause => cause,
+            },
         };
         Some(Unstarted {
             object: ObjectRef::of(cluster, workload),
@@ -65,7 +63,7 @@ pub fn find_unstarted(world: &World) -> impl Iterator<Item = Unstarted> {
     })
 }
 
-/// Why a Pod without a node cannot start. `None` if it only waits for its turn.
+/// Why a Pod cannot start. `None` if it only waits for its turn.
 pub fn describe_pending_pod(world: &World, pod: &Object, lang: Lang) -> Option<String> {
     let cause = Cause::of_pending_pod(world, &NodeStates::default(), pod);
     (cause.id() != "unready").then(|| cause.describe(lang))

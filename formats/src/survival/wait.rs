@@ -12,13 +12,14 @@ pub enum Wait {
     Noticing,
     Gate,
     Toleration,
+    Quota,
     Detach,
     Start,
 }
 
 impl Wait {
     pub(super) fn id(self) -> &'static str {
-        ["noticing", "gate", "toleration", "detach", "start"][self as usize]
+        ["noticing", "gate", "toleration", "quota", "detach", "start"][self as usize]
     }
 }
 
@@ -36,6 +37,7 @@ pub(super) fn cause_of_replacement(samples: &[Sample], time: Time) -> Cause {
                 Wait::Toleration
             }
             Cause::Pending("attached", _) => Wait::Detach,
+            Cause::Pending("refused-quota", _) => Wait::Quota,
             Cause::Starting => Wait::Start,
             // The earlier waits would not have ended these.
             Cause::Terminating(pod) => {
@@ -54,7 +56,12 @@ pub(super) fn cause_of_replacement(samples: &[Sample], time: Time) -> Cause {
     if toleration.is_none() && totals.iter().any(|total| total.0 == Wait::Toleration) {
         totals.retain(|total| total.0 > Wait::Toleration);
     }
-    match totals.into_iter().max_by_key(|total| total.1) {
+    let start = totals
+        .iter()
+        .find(|total| total.0 == Wait::Start && total.1 > USUAL_START)
+        .copied();
+    let longest = totals.into_iter().max_by_key(|total| total.1);
+    let cause = match longest {
         Some((Wait::Toleration, _)) => toleration.map_or(fallback, Cause::ReplacedAfter),
         Some((wait, length))
             if length > USUAL_START || wait != Wait::Start && fallback == Cause::Replaced =>
@@ -62,5 +69,9 @@ pub(super) fn cause_of_replacement(samples: &[Sample], time: Time) -> Cause {
             Cause::Waited(wait, length)
         }
         _ => fallback,
+    };
+    match start.filter(|_| start != longest) {
+        Some((_, length)) => Cause::SlowStart(Box::new(cause), length),
+        None => cause,
     }
 }

@@ -448,6 +448,7 @@ pub(super) fn actor_text(actor: Actor, lang: Lang) -> &'static str {
         Actor::GarbageCollector => tr!(lang, step_garbage_collector),
         Actor::NamespaceController => tr!(lang, step_namespace_controller),
         Actor::Kubelet => tr!(lang, step_kubelet),
+        Actor::Scheduler => tr!(lang, step_scheduler),
         Actor::FinalizerController | Actor::Reconciler(_) => tr!(lang, step_finalizer_controller),
         Actor::CrdCleanup => tr!(lang, step_crd_cleanup),
         Actor::ApiServer => tr!(lang, step_api_server),

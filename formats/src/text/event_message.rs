@@ -37,6 +37,11 @@ pub(crate) fn event_message(names: &Names, record: &EventRecord) -> String {
                 names.text(record.regarding.name)
             )
         }
+        EventReason::Scheduled { node } => {
+            let [namespace, name, node] =
+                [record.regarding.namespace, record.regarding.name, node].map(|name| names.text(name));
+            format!("Successfully assigned {namespace}/{name} to {node}")
+        }
         EventReason::PodNodeNotReady => "Node is not ready".to_owned(),
         EventReason::MarkingForDeletion => format!("Marking for deletion {}", pod_description(names, record)),
         EventReason::CancellingDeletion => {

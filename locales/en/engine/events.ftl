@@ -58,6 +58,7 @@ event_deleted_by =
         [inventory] The operator of { $other } deletes { $object } from its inventory.
         [ttl] The TTL controller deletes { $object }, because ttlSecondsAfterFinished has passed.
         [jobHistory] The CronJob controller deletes { $object } to stay within the history limit.
+        [nextJob] The CronJob controller deletes { $object } to replace it with the next Job.
         [detached] The attach/detach controller deletes { $object }, because no Pod on the node needs the volume.
        *[synced] The controller of { $other } deletes { $object }.
     }
@@ -173,7 +174,7 @@ event_status =
         [DeadlineExceeded] The Job controller gives up on { $object }, because activeDeadlineSeconds has passed.
         [CrashLoopBackOff] A container of { $object } keeps exiting, and is in CrashLoopBackOff.
         [ImagePullBackOff] The kubelet cannot pull an image of { $object }.
-        [FailedCreate] The API server refuses a new Pod of { $object }, because a ResourceQuota is used up.
+        [FailedCreate] Admission control refuses a new Pod of { $object }. Its Events give the reason.
        *[Failed] The status of { $object } becomes Failed.
     }
 event_monitor_started = API discovery, which runs every 30 s, finds the new kind { $kind }. The garbage collector starts to watch it.

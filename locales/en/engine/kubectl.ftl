@@ -94,7 +94,6 @@ kubectl_containers_not_kept = A dump does not keep the containers of a Pod templ
 shell_maybe_output = "{ $word }" is not a command. If this line is sample output, paste only the commands.
 kubectl_fields_omitted = A real cluster can show further fields, mainly in the status, and a higher generation.
 kubectl_unknown_program = The simulation does not run programs, so it assumes that this one succeeds after 10 seconds. To change that, give the Pod template the annotations { $time } and { $code }.
-kubectl_unknown_node = There is no Node { $name }. In a real cluster, a Pod with that nodeName stays Pending until it is deleted. Here, it can appear as Running.
 kubectl_secret_values = The simulation does not keep the values of Secrets.
 shell_file_not_saved = { $name } is not a valid manifest, so it lasts only until you reload the page.
 kubectl_only_name_and_age = kubeloupe prints only the name and the age of some kinds, so a real cluster can show more. Use -o yaml for their other fields.

@@ -112,7 +112,6 @@ zones_risk = { $count ->
         [selector-shared] Its spread constraint also counts other workloads.
         [rollout] A rollout can put all its Pods in one zone, because the constraint also counts the old ones.
         [affinity] A required affinity ties its Pods to other Pods.
-        [scheduler] It has its own scheduler, which may ignore the rule.
         [job] It is affected only if a zone fails while it runs.
         [daemon] Its Pods stay with their nodes.
        *[no-rule] No rule keeps its Pods in different zones.
@@ -133,7 +132,6 @@ zones_risk = { $count ->
         [selector-shared] Their spread constraints also count other workloads.
         [rollout] A rollout can put all their Pods in one zone, because the constraints also count the old ones.
         [affinity] Required affinities tie their Pods to other Pods.
-        [scheduler] They have their own schedulers, which may ignore the rules.
         [job] They are affected only if a zone fails while they run.
         [daemon] Their Pods stay with their nodes.
        *[no-rule] No rule keeps their Pods in different zones.
@@ -145,7 +143,8 @@ zones_obstacle = { $obstacle ->
     [start] A replacement takes { $time } to start.
     [noticing] A replacement comes once the failure is noticed.
     [terminating] A Pod that stays Terminating on a failed node is not replaced.
-    [refused] A replacement is refused, perhaps by a ResourceQuota that still counts the lost Pod.
+    [refused] A ResourceQuota still counts the lost Pod, so a replacement is refused.
+    [quota] A ResourceQuota counts the lost Pod for { $time } more.
     [spread] The spread constraint still counts the failed zone.
    *[one-zone] The cluster has no other zone.
     }
@@ -171,9 +170,10 @@ zones_remedy = { $remedy ->
     [autoscaler] If it can run twice, raise the autoscaler's minimum to 2, and require a spread over zones.
     [rollout] Add pod-template-hash to the matchLabelKeys of the constraint.
     [affinity] Make the affinity a preference, and require a spread over zones.
-    [scheduler] Check that the scheduler enforces the spread.
     [min-domains] Lower minDomains to the number of zones that remain.
     [quota] Leave room for a replacement in the namespace's quota.
+    [unsimulated] Check it in a real cluster.
+    [detach] Have failed Nodes removed or marked out of service, so that their disks are detached.
     [inline-disk] Check that the disk spans zones, and that several nodes can attach it.
     [honor] Set its nodeTaintsPolicy to Honor.
     [restart] Start a rollout, so that the Pods are placed again.

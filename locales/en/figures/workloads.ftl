@@ -6,6 +6,7 @@ workloads_wait = { $wait ->
     [noticing] Noticing { $time }
     [gate] Gate { $time }
     [toleration] Toleration { $time }
+    [starting] Start { $time }
    *[other] Gate closed
     }
 workloads_toleration_unused = Toleration cut short

@@ -95,6 +95,7 @@ unfinished_pod_pending = { $reason ->
    *[other] { $object } stays Pending.
     }
 unfinished_pod_lacks = { $object } stays Pending. { $cause }
+unfinished_pods_refused_because = { $object } has { $current } of { $desired } pods. { $cause }
 unfinished_pods_missing = { $object } has { $current } of { $desired } pods.
 unfinished_pods_refused = { $object } has { $current } of { $desired } pods, because the API server refuses the others.
 unfinished_stuck = { $object } stays Terminating, and { $description }.

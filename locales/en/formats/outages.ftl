@@ -6,6 +6,7 @@ outage_refused = { $check ->
     [pod-security] The API server refuses new pods of { $objects }, because they violate the Pod Security level of their namespace.
     [parameter] The API server refuses new pods of { $objects }, because an admission policy requires its parameter { $missing_object }.
     [limit-range] The API server refuses new pods of { $objects }, because a quota requires the requests or limits that { $missing_object } supplied.
+    [bounds] The API server refuses new pods of { $objects }, because their requests or limits do not fit a LimitRange.
    *[quota] The API server refuses new pods of { $objects }, because they lack the requests or limits that a quota requires.
     }
 outage_workload_fails = { $reason ->

@@ -6,6 +6,7 @@ step_client = A client
 step_garbage_collector = The garbage collector
 step_namespace_controller = The namespace controller
 step_kubelet = The kubelet
+step_scheduler = The scheduler
 step_finalizer_controller = A controller
 step_crd_cleanup = The CRD finalizer controller
 step_api_server = The API server

@@ -64,7 +64,15 @@ survival_cause = { $cause ->
     [anti-affinity] Pod anti-affinity rules out every suitable node.
     [taints] Every node for it is cordoned or tainted.
     [configuration] { $detail } is missing.
-    [missing-for-admission] { $detail } is missing, so its Pods are refused.
+    [refused-reference] { $detail } is missing, so its Pods are refused.
+    [refused-bounds] Its Pods do not fit a LimitRange, and are refused.
+    [refused-security] Pod Security refuses its Pods at the level { $detail }.
+    [refused-resources] Its Pods lack a request or a limit that { $detail } requires.
+    [refused-quota] { $detail } has no room for another Pod.
+    [missing-key] The key { $detail } is missing.
+    [missing-node] Its nodeName is { $detail }, which does not exist.
+    [in-use] { $detail } uses its disk on another node. Such a rollout needs the Recreate strategy.
+    [probe] Its { $detail } probe fails.
     [missing-storage] { $detail } is missing.
     [missing-volume] No usable volume matches its claim { $detail }.
     [missing-label] No node matches { $detail }.
@@ -115,10 +123,7 @@ survival_disruption_of_nodes = { $state ->
     [deleted] { $count } nodes are deleted
    *[down] { $count } nodes fail
     }
-survival_volume_note = { $shared ->
-    [yes] A real cloud disk stays attached to the node of its old Pod, which is not simulated, so { $names } may stay down for longer.
-   *[no] For { $names }, a ReadWriteOnce volume is assumed to stay in the zone of its first Pod, as a cloud disk does.
-    }
+survival_volume_note = For { $names }, a ReadWriteOnce volume is assumed to stay in the zone of its first Pod, as a cloud disk does.
 survival_too_large = The cluster has more than { $max } Pods, so its workloads get no results of their own. To ask about fewer, open the manifests of one application, or dump one namespace: `kubectl get all,pvc,pv,nodes -n NAMESPACE -o json`.
 survival_scope = These results count working Pods, and say nothing about traffic or quorum. The real scheduler breaks ties at random, so it may put a Pod in another zone.
 survival_gate_race = One failed node usually passes the gate before it closes, and only its Pods are evicted. This is a race, so a real cluster can let another node through, or none.
@@ -127,9 +132,11 @@ survival_wait = { $wait ->
     [noticing] Noticing the failure took { $time }.
     [gate] The wait at the gate took { $time }.
     [toleration] The toleration took { $time }.
+    [quota] The wait for room in a quota took { $time }.
     [detach] Detaching its disk took { $time }.
    *[start] Starting a replacement took { $time }.
     }
+survival_slow_start = { $cause } A replacement then took { $time } to start.
 survival_exposure = { $is_only_pod ->
     [yes] Its only Pod was
    *[no] All its Pods were
@@ -157,6 +164,21 @@ survival_unknown_reason = { $reason ->
     [missing-volume] The dump lacks the volume of the claim { $claim }, which may be in one zone.
     [inline-disk] The Pods name a disk without a claim, and it may be in one zone.
    *[no-zone] A Pod is on a Node that has no zone label.
+    }
+survival_unsimulated = { $reason ->
+    [preemption] A Pod may preempt one of lower priority, which is not simulated.
+    [scheduler] Another scheduler places the Pods, and is not simulated.
+    [devices] The Pods claim devices, whose allocation is not simulated.
+    [runtime] The scheduling rules and the overhead of a RuntimeClass are not simulated.
+    [exclusive] Two Pods share a ReadWriteOncePod claim, which is not simulated.
+    [success] The success policy of a Job is not simulated.
+    [deadline] The activeDeadlineSeconds of a Pod is not simulated.
+    [command] The result of a container's script is not known. State it with the annotations kubeloupe/run-seconds and kubeloupe/exit-code.
+    [unavailable] The maxUnavailable of a StatefulSet is not simulated.
+    [policy] An admission policy may refuse the Pods, and its expressions are not evaluated.
+    [mutation] A mutating webhook or policy may change the Pods so that they are admitted.
+    [security] Whether Pod Security admits the Pods depends on the version of its standard.
+   *[scopes] A ResourceQuota has scopes, which are not simulated.
     }
 survival_more_unknown = Cannot tell for { $count } more.
 survival_about = { $unit ->

@@ -49,6 +49,7 @@ event_deleted_by =
         [inventory] { $other } 的 Operator 删除其资源清单中的 { $object }。
         [ttl] ttlSecondsAfterFinished 已到期，因此 TTL 控制器删除 { $object }。
         [jobHistory] 为了不超过历史限制，CronJob 控制器删除 { $object }。
+        [nextJob] CronJob 控制器删除 { $object }，以便用下一个 Job 替换它。
         [detached] 节点上已没有 Pod 需要该卷，因此挂接/解除挂接控制器删除 { $object }。
        *[synced] { $other } 的控制器删除 { $object }。
     }
@@ -152,7 +153,7 @@ event_status =
         [DeadlineExceeded] activeDeadlineSeconds 已到期，因此 Job 控制器放弃 { $object }。
         [CrashLoopBackOff] { $object } 的一个容器反复退出，处于 CrashLoopBackOff 状态。
         [ImagePullBackOff] kubelet 无法拉取 { $object } 的镜像。
-        [FailedCreate] ResourceQuota 已用尽，因此 API 服务器拒绝 { $object } 的新 Pod。
+        [FailedCreate] 准入控制拒绝了 { $object } 的新 Pod。原因见它的事件。
        *[Failed] { $object } 的状态变为 Failed。
     }
 event_monitor_started = 每 30 秒运行一次的 API 发现找到了新类别 { $kind }。垃圾收集器开始监视它。

@@ -90,7 +90,6 @@ kubectl_containers_not_kept = 转储不保留 Pod 模板中的容器。请用 ku
 shell_maybe_output = “{ $word }”不是命令。如果这一行是示例输出，请只粘贴命令。
 kubectl_fields_omitted = 真实集群可能显示更多字段（主要在 status 中），generation 也可能更高。
 kubectl_unknown_program = 模拟不运行程序，因此假定该程序在 10 秒后成功结束。若要改变这一点，请给 Pod 模板加上注解 { $time } 和 { $code }。
-kubectl_unknown_node = 没有名为 { $name } 的节点。在真实集群中，使用该 nodeName 的 Pod 会一直处于 Pending，直到被删除。在这里，它可能显示为 Running。
 kubectl_secret_values = 模拟不保留 Secret 的值。
 shell_file_not_saved = { $name } 不是有效的清单，因此只保留到重新加载页面为止。
 kubectl_only_name_and_age = 对于某些类别，kubeloupe 只输出名称和存在时长，因此真实集群可能显示更多内容。要查看其他字段，请使用 -o yaml。

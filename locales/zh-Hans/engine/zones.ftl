@@ -67,7 +67,6 @@ zones_risk = { $risk ->
     [selector-shared] 分布约束把其他工作负载也计算在内。
     [rollout] 约束也会计入旧 Pod，所以上线可能把所有 Pod 放进同一个可用区。
     [affinity] 必需的亲和性把它的 Pod 与其他 Pod 绑在一起。
-    [scheduler] 它使用自己的调度器，后者可能忽略这条规则。
     [job] 只有在运行期间发生可用区故障才会受到影响。
     [daemon] Pod 始终留在各自的节点上。
    *[no-rule] 没有规则要求 Pod 位于不同的可用区。
@@ -78,7 +77,8 @@ zones_obstacle = { $obstacle ->
     [start] 替代的 Pod 需要{ $time }才能启动。
     [noticing] 故障被发现后才会有替代的 Pod。
     [terminating] 在故障节点上一直处于 Terminating 的 Pod 不会被替换。
-    [refused] 替代的 Pod 被拒绝，可能是因为 ResourceQuota 仍把失去的 Pod 计算在内。
+    [refused] ResourceQuota 仍把失去的 Pod 计算在内，因此替代的 Pod 被拒绝。
+    [quota] ResourceQuota 还会把失去的 Pod 计算在内 { $time }。
     [spread] 分布约束仍把故障的可用区计算在内。
    *[one-zone] 集群没有其他可用区。
     }
@@ -98,9 +98,10 @@ zones_remedy = { $remedy ->
     [autoscaler] 如果可以同时运行两份，请把自动扩缩器的下限提高到 2，并要求 Pod 跨可用区分布。
     [rollout] 请在约束的 matchLabelKeys 中加入 pod-template-hash。
     [affinity] 请把亲和性改为偏好，并要求 Pod 跨可用区分布。
-    [scheduler] 请确认该调度器会执行分布规则。
     [min-domains] 请把 minDomains 降到剩余的可用区数。
     [quota] 请在命名空间的配额中为替代的 Pod 留出余量。
+    [unsimulated] 请在真实集群中验证。
+    [detach] 请让故障节点被移除或被标记为停止服务，使它们的磁盘得以分离。
     [inline-disk] 请确认磁盘跨可用区，并且可以挂接到多个节点。
     [honor] 请把它的 nodeTaintsPolicy 设为 Honor。
     [restart] 请触发一次上线，让 Pod 重新调度。

@@ -4,6 +4,7 @@ workloads_wait = { $wait ->
     [noticing] 发现 { $time }
     [gate] 闸门 { $time }
     [toleration] 容忍 { $time }
+    [starting] 启动 { $time }
    *[other] 闸门关闭
     }
 workloads_toleration_unused = 容忍提前结束

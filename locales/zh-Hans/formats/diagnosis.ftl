@@ -70,6 +70,7 @@ unfinished_pod_pending = { $reason ->
    *[other] { $object } 保持 Pending 状态。
     }
 unfinished_pod_lacks = { $object } 保持 Pending 状态。{ $cause }
+unfinished_pods_refused_because = { $object } 应有 { $desired } 个 Pod，现有 { $current } 个。{ $cause }
 unfinished_pods_missing = { $object } 需要 { $desired } 个 Pod，现有 { $current } 个。
 unfinished_pods_refused = { $object } 需要 { $desired } 个 Pod，现有 { $current } 个，因为 API 服务器拒绝创建其余的 Pod。
 unfinished_stuck = { $object } 停留在 Terminating，{ $description }。

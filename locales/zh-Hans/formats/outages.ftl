@@ -4,6 +4,7 @@ outage_refused = { $check ->
     [pod-security] API 服务器会拒绝 { $objects } 的新 Pod，因为它们违反了所在命名空间的 Pod 安全级别。
     [parameter] API 服务器会拒绝 { $objects } 的新 Pod，因为某个准入策略需要它的参数 { $missing_object }。
     [limit-range] API 服务器会拒绝 { $objects } 的新 Pod，因为配额要求设置资源请求或限制，而它们原本由 { $missing_object } 提供。
+    [bounds] API 服务器会拒绝 { $objects } 的新 Pod，因为它们的资源请求或限制不符合 LimitRange。
    *[quota] API 服务器会拒绝 { $objects } 的新 Pod，因为它们缺少配额要求的资源请求或限制。
     }
 outage_workload_fails = { $reason ->

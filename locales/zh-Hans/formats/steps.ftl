@@ -2,6 +2,7 @@ step_client = 客户端
 step_garbage_collector = 垃圾收集器
 step_namespace_controller = 命名空间控制器
 step_kubelet = kubelet{ " " }
+step_scheduler = 调度器
 step_finalizer_controller = 某个控制器
 step_crd_cleanup = CRD finalizer 控制器
 step_api_server = API 服务器

@@ -62,7 +62,15 @@ survival_cause = { $cause ->
     [anti-affinity] Pod 反亲和性排除了所有合适的节点。
     [taints] 它能用的节点都已被封锁或带有污点。
     [configuration] { $detail } 不存在。
-    [missing-for-admission] { $detail } 不存在，因此它的 Pod 被拒绝创建。
+    [refused-reference] 缺少 { $detail }，因此它的 Pod 被拒绝。
+    [refused-bounds] 它的 Pod 不符合 LimitRange，因此被拒绝。
+    [refused-security] Pod 安全性准入在 { $detail } 级别拒绝了它的 Pod。
+    [refused-resources] 它的 Pod 缺少 { $detail } 要求的资源请求或限制。
+    [refused-quota] { $detail } 已容不下更多 Pod。
+    [missing-key] 缺少键 { $detail }。
+    [missing-node] 它的 nodeName 是 { $detail }，而该节点不存在。
+    [in-use] { $detail } 正在另一个节点上使用它的磁盘。这样的上线需要 Recreate 策略。
+    [probe] 它的 { $detail } 探针失败。
     [missing-storage] { $detail } 不存在。
     [missing-volume] 没有可用的卷与它的申领 { $detail } 匹配。
     [missing-label] 没有节点符合 { $detail }。
@@ -110,10 +118,7 @@ survival_disruption_of_nodes = { $state ->
     [deleted] { $count } 个节点被删除
    *[down] { $count } 个节点故障
     }
-survival_volume_note = { $shared ->
-    [yes] 真实的云盘会继续挂接在旧 Pod 所在的节点上，这一点没有模拟，因此 { $names } 可能中断更久。
-   *[no] 对于 { $names }，这里假定 ReadWriteOnce 卷像云盘一样，留在其第一个 Pod 所在的可用区。
-    }
+survival_volume_note = 对于 { $names }，这里假定 ReadWriteOnce 卷像云盘一样，留在其第一个 Pod 所在的可用区。
 survival_too_large = 集群的 Pod 超过 { $max } 个，因此不给出各工作负载的结果。要缩小范围，请打开单个应用的清单，或只转储一个命名空间：`kubectl get all,pvc,pv,nodes -n NAMESPACE -o json`。
 survival_scope = 这些结果只统计正常工作的 Pod，不涉及流量或法定人数。真实的调度器在得分相同时随机选择，因此可能把 Pod 放到别的可用区。
 survival_gate_race = 通常会有一个故障节点在闸门关闭前通过，只有它上面的 Pod 会被驱逐。这是一场竞态，所以真实集群放行的可能是另一个节点，也可能一个都不放行。
@@ -122,9 +127,11 @@ survival_wait = { $wait ->
     [noticing] 发现故障用了 { $time }。
     [gate] 在闸门前等待了 { $time }。
     [toleration] 容忍期用了 { $time }。
+    [quota] 等待配额腾出空间用了 { $time }。
     [detach] 分离它的磁盘用了 { $time }。
    *[start] 启动替代的 Pod 用了 { $time }。
     }
+survival_slow_start = { $cause }之后，替代的 Pod 启动又用了 { $time }。
 survival_exposure = { $is_only_pod ->
     [yes] 它唯一的 Pod 位于
    *[no] 它的 Pod 全部位于
@@ -143,6 +150,21 @@ survival_unknown_reason = { $reason ->
     [missing-volume] 转储中缺少申领 { $claim } 的卷，它可能只属于一个可用区。
     [inline-disk] Pod 未通过申领而直接使用了磁盘，它可能只属于一个可用区。
    *[no-zone] 有 Pod 位于没有可用区标签的 Node 上。
+    }
+survival_unsimulated = { $reason ->
+    [preemption] 某个 Pod 可能抢占优先级更低的 Pod，而抢占没有被模拟。
+    [scheduler] 这些 Pod 由另一个调度器放置，而它没有被模拟。
+    [devices] 这些 Pod 申领了设备，而设备分配没有被模拟。
+    [runtime] RuntimeClass 的调度规则和开销没有被模拟。
+    [exclusive] 两个 Pod 共用一个 ReadWriteOncePod 申领，这一点没有被模拟。
+    [success] Job 的成功策略没有被模拟。
+    [deadline] Pod 的 activeDeadlineSeconds 没有被模拟。
+    [command] 容器脚本的结果未知。请用注解 kubeloupe/run-seconds 和 kubeloupe/exit-code 说明。
+    [unavailable] StatefulSet 的 maxUnavailable 没有被模拟。
+    [policy] 某个准入策略可能拒绝这些 Pod，而它的表达式不会被求值。
+    [mutation] 某个变更型 Webhook 或策略可能修改这些 Pod，使它们被准入。
+    [security] Pod 安全性准入是否接受这些 Pod，取决于其标准的版本。
+   *[scopes] 某个 ResourceQuota 带有作用域，而作用域没有被模拟。
     }
 survival_more_unknown = 另有 { $count } 个无法判断。
 survival_about = { $unit ->

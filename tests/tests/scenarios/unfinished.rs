@@ -178,9 +178,16 @@ fn cause_does_not_name_assume_for_an_object_that_an_action_has_deleted() {
 }
 
 #[test]
-fn pod_that_starts_without_an_object_gets_no_advice() {
-    for field in ["serviceAccountName", "priorityClassName", "runtimeClassName"] {
-        let spec = format!("volumes: [{{name: v, emptyDir: {{}}}}], {field}: absent");
-        assert_eq!(describe_deployment("zones: 3", "", &spec), "", "{field}");
+fn refused_pod_names_the_object_that_assume_would_supply() {
+    for (field, object) in [
+        ("serviceAccountName", "ServiceAccount absent"),
+        ("priorityClassName", "PriorityClass absent"),
+    ] {
+        let text = describe_deployment(
+            "zones: 3",
+            "",
+            &format!("volumes: [{{name: v, emptyDir: {{}}}}], {field}: absent"),
+        );
+        assert!(text.contains(object) && text.contains("`assume: true`"), "{text}");
     }
 }

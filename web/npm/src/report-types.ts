@@ -577,6 +577,8 @@ export interface MissingPods {
   readonly ref: string,
   readonly desired: number,
   readonly current: number,
+  /** If the API server refuses the others, a sentence in English that says why. */
+  readonly message?: string,
 }
 
 /** The progress of a namespace deletion (NS-11 to NS-15). */
@@ -1102,4 +1104,4 @@ export interface ZoneResult {
 }
 
 /** A controller that can be simulated. */
-export type Controller = "*" | "garbagecollector" | "namespace" | "kubelet" | "nodelifecycle" | "tainteviction" | "replicaset" | "deployment" | "statefulset" | "daemonset" | "job" | "replicationcontroller" | "podgc" | "pvc-protection" | "persistentvolume-binder" | "pv-protection" | "ephemeral-volume" | "endpoint" | "endpointslice" | "serviceaccount" | "serviceaccount-token" | "root-ca-cert-publisher" | "crd-registration" | "apiservice-availability" | "attachdetach" | "ttl-after-finished" | "cronjob" | "resourceclaim";
+export type Controller = "*" | "garbagecollector" | "namespace" | "kubelet" | "nodelifecycle" | "tainteviction" | "replicaset" | "deployment" | "statefulset" | "daemonset" | "job" | "replicationcontroller" | "podgc" | "pvc-protection" | "persistentvolume-binder" | "pv-protection" | "ephemeral-volume" | "endpoint" | "endpointslice" | "serviceaccount" | "serviceaccount-token" | "root-ca-cert-publisher" | "crd-registration" | "apiservice-availability" | "attachdetach" | "ttl-after-finished" | "cronjob" | "resourceclaim" | "horizontalpodautoscaling";

@@ -44,12 +44,16 @@ export type Actor = "client" | "finalizer" | "crdcleanup" | "apiserver" | "opera
  * - `kubelet`: The kubelet removes a Pod whose grace period has ended.
  * - `finalizer`: The controller that handles `finalizer` removes it.
  * - `cleanup`: The API server deletes the custom resources of a CRD.
- * - `start`: The scheduler and kubelet start a Pod.
+ * - `schedule`: The scheduler binds a Pod.
+ * - `start`: The kubelet starts a Pod.
+ * - `recount`: The quota controller counts the usage of a ResourceQuota again.
  */
 export type Agent = { readonly type: "kubelet", readonly ref: string, }
   | { readonly type: "finalizer", readonly ref: string, readonly finalizer: string, }
   | { readonly type: "cleanup", readonly ref: string, }
-  | { readonly type: "start", readonly ref: string, };
+  | { readonly type: "schedule", readonly ref: string, }
+  | { readonly type: "start", readonly ref: string, }
+  | { readonly type: "recount", readonly ref: string, };
 
 /** The type of a watch event. */
 export type Change = "added" | "modified" | "deleted";

@@ -15,12 +15,13 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 /// The controllers, in the groups in which releases added them.
-const CONTROLLERS: [&str; 3] = [
+const CONTROLLERS: [&str; 4] = [
     "garbagecollector namespace kubelet nodelifecycle tainteviction replicaset deployment statefulset daemonset job \
      replicationcontroller podgc pvc-protection persistentvolume-binder pv-protection ephemeral-volume endpoint \
      endpointslice serviceaccount serviceaccount-token root-ca-cert-publisher crd-registration apiservice-availability",
     "attachdetach ttl-after-finished cronjob",
     "resourceclaim",
+    "horizontalpodautoscaling",
 ];
 
 const DRAWN_UID_PREFIX: &str = "d1a30000-0000-4000-8000-";

@@ -50,6 +50,7 @@ impl Place {
         let Some(last_step) = self.step else {
             return Ok((Editor::new(document), 0));
         };
+        workspace.is_migrating = true;
         let has_indexes = self.chosen.iter().any(|(_, action)| action.is_u64());
         let fixes = if has_indexes {
             all_fixes(workspace)

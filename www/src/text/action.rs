@@ -74,6 +74,8 @@ pub fn describe_action(
             )
         }
         Action::Wake(Agent::CrdCleanup(key)) => tr!(lang, action_crd, crd = object(world, key)),
+        Action::Wake(Agent::Scheduler(key)) => tr!(lang, action_schedule, pod = object(world, key)),
+        Action::Wake(Agent::QuotaResync(key)) => tr!(lang, action_quota, quota = object(world, key)),
         Action::Wake(Agent::PodStart(key)) => tr!(lang, action_pod_start, pod = object(world, key)),
         Action::Nodes(action) => {
             let subject = match *action {

@@ -31,6 +31,8 @@ pub fn why_possible(
         Action::Sync { .. } => tr!(lang, choice_sync).to_owned(),
         Action::Wake(Agent::Finalizer { .. }) => tr!(lang, choice_finalizer).to_owned(),
         Action::Wake(Agent::CrdCleanup(_)) => tr!(lang, choice_crd).to_owned(),
+        Action::Wake(Agent::Scheduler(_)) => tr!(lang, choice_scheduler).to_owned(),
+        Action::Wake(Agent::QuotaResync(_)) => tr!(lang, choice_quota).to_owned(),
         Action::Wake(Agent::PodStart(_)) => tr!(lang, choice_pod_start).to_owned(),
         Action::Nodes(_) => tr!(lang, choice_nodes).to_owned(),
         Action::Client(_) | Action::Command { .. } => tr!(lang, choice_client).to_owned(),

@@ -2,6 +2,7 @@
 //! examine only the affected objects.
 
 use super::{ReadinessChange, ServiceImpact};
+use crate::controllers::reconcile::pods::workload_of;
 use crate::controllers::reconcile::{ReconcileContext, kinds::*, pods};
 use crate::object::{Facts, Name, Object, ObjectKey};
 use crate::{Map, Set};
@@ -141,19 +142,4 @@ impl DisruptedWorkload<'_> {
         let created_at = self.oldest_pod.meta.creation_timestamp;
         created_at.is_some() && created_at < policy.meta.creation_timestamp
     }
-}
-
-/// The workload that controls a pod. For the pod of a Deployment's ReplicaSet, that is the Deployment.
-pub(crate) fn workload_of(cx: &ReconcileContext<'_>, pod: &Object) -> Option<ObjectKey> {
-    if !matches!(pod.facts, Facts::Pod(_)) {
-        return None;
-    }
-    let kinds = [REPLICA_SET, STATEFUL_SET, DAEMON_SET, JOB, REPLICATION_CONTROLLER];
-    let key = kinds
-        .iter()
-        .find_map(|kind| cx.own_or_controller_key(pod, *kind))?;
-    let deployment = cx
-        .last_known(key)
-        .and_then(|replica_set| cx.own_or_controller_key(replica_set, DEPLOYMENT));
-    Some(deployment.unwrap_or(key))
 }

@@ -62,16 +62,11 @@ const EFFECTS: [(KindEffect, &str); 6] = [
     ),
 ];
 
-const AUTOSCALER: GroupKind = ("autoscaling", "HorizontalPodAutoscaler");
 pub(super) const NETWORK_POLICY: GroupKind = ("networking.k8s.io", "NetworkPolicy");
 const SNAPSHOT: GroupKind = ("snapshot.storage.k8s.io", "VolumeSnapshot");
 const SNAPSHOT_CONTENT: GroupKind = (SNAPSHOT.0, "VolumeSnapshotContent");
 
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
-    (
-        AUTOSCALER,
-        &["spec.scaleTargetRef", "spec.minReplicas", "spec.maxReplicas"],
-    ),
     (NETWORK_POLICY, &["spec.podSelector"]),
     (
         ("batch", "CronJob"),

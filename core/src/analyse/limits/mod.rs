@@ -21,8 +21,9 @@ mod services;
 mod spread;
 mod unread;
 
+pub(crate) use crate::controllers::reconcile::pods::workload_of;
 pub use admission_risks::AdmissionRisk;
-pub(crate) use changes::{Changes, DisruptedWorkload, workload_of};
+pub(crate) use changes::{Changes, DisruptedWorkload};
 pub use kinds::built_in_effect;
 pub(crate) use kinds::{KindEffect, destroys_snapshot};
 pub(crate) use recreation::has_unsimulated_controller;
@@ -533,14 +534,7 @@ const READS: &[(GroupKind, &[&str])] = &[
             "status.used",
         ],
     ),
-    (
-        LIMIT_RANGE,
-        &[
-            "spec.limits.type",
-            "spec.limits.default",
-            "spec.limits.defaultRequest",
-        ],
-    ),
+    (LIMIT_RANGE, &["spec.limits"]),
     (
         admission::POLICY,
         &["spec.failurePolicy", "spec.matchConstraints", "spec.paramKind"],

@@ -3,7 +3,7 @@
 //! The real scheduler chooses among equal nodes at random, can take the pods in another order, and preempts. A result
 //! is certain only if none of that matters.
 
-use super::changes::{Changes, workload_of};
+use super::{Changes, workload_of};
 use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::POD, placement, pods, resources};
 use crate::controllers::workloads::controller_of;
 use crate::object::{ConditionStatus, Name, Object, ObjectKey};

@@ -1,6 +1,8 @@
-//! Admission control in a dump: which webhooks and policies match a request, and whether a new pod is refused.
+//! Admission control: which webhooks and policies match a request, and whether a new object is refused.
 
+pub(crate) mod limit_ranger;
 pub(crate) mod pod_security;
+pub(crate) mod quota;
 pub(crate) mod refusal;
 
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, placement};
@@ -124,5 +126,7 @@ pub(crate) fn namespace_of<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Op
     };
     let namespace = cx.last_known(cx.key(NAMESPACE, Name::EMPTY, name)?)?;
     // Ignore a placeholder Namespace that was added only because other objects imply it: its labels are unknown.
-    (!cx.snapshot_gaps?.assumed.contains(&namespace.meta.uid)).then_some(namespace)
+    cx.snapshot_gaps
+        .is_none_or(|gaps| !gaps.assumed.contains(&namespace.meta.uid))
+        .then_some(namespace)
 }

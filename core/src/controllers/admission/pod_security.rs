@@ -3,6 +3,9 @@
 use super::namespace_of;
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, values_at_path};
 use crate::object::Object;
+use alloc::collections::BTreeSet;
+use alloc::format;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use serde_json::Value;
 
@@ -50,41 +53,82 @@ const BASELINE_CAPABILITIES: &str = "AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETI
 /// The values that every version of the standard allows. Later versions allow more.
 const SAFE_SYSCTLS: &str = "kernel.shm_rmid_forced net.ipv4.ip_local_port_range net.ipv4.tcp_syncookies \
     net.ipv4.ping_group_range net.ipv4.ip_unprivileged_port_start";
+const SECCOMP: &str = "seccompProfile.type";
 const SAFE_SELINUX_TYPES: [&str; 4] = ["", "container_t", "container_init_t", "container_kvm_t"];
 /// The first version of the standard that has all the checks of `restricted` below.
 const FULL_VERSION: u32 = 23;
 
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Compliance {
+const LABEL_PREFIX: &str = "pod-security.kubernetes.io/";
+
+#[derive(Clone, PartialEq, Debug)]
+pub enum Compliance {
     Compliant,
     /// The answer depends on the version of the standard, or on fields that were not read.
     Unknown,
-    Violating,
+    Violating(Violations),
 }
 
-/// Checks a workload's pod spec against the level that its namespace enforces.
-pub(crate) fn compliance(cx: &ReconcileContext<'_>, workload: &Object, spec: &Value) -> Compliance {
-    let label = |key| cx.label(namespace_of(cx, workload)?, key);
-    let is_restricted = match label("pod-security.kubernetes.io/enforce") {
-        Some("restricted") => true,
-        Some("baseline") => false,
-        _ => return Compliance::Compliant,
+/// The checks of one level that a pod fails.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Violations {
+    /// Such as `restricted:latest`.
+    pub level: String,
+    /// The API server's short reason for each check, and its details.
+    pub checks: Vec<(&'static str, String)>,
+}
+
+impl core::fmt::Display for Violations {
+    fn fmt(&self, formatter: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        let checks = join(
+            self.checks
+                .iter()
+                .map(|(reason, detail)| format!("{reason} ({detail})")),
+        );
+        write!(formatter, "PodSecurity \"{}\": {checks}", self.level)
+    }
+}
+
+/// The level that the object's namespace sets for a mode, `enforce` or `warn`, unless that level allows everything.
+pub(crate) fn level<'c>(cx: &'c ReconcileContext<'_>, object: &Object, mode: &str) -> Option<&'c str> {
+    label(cx, object, mode).filter(|level| ["baseline", "restricted"].contains(level))
+}
+
+fn label<'c>(cx: &'c ReconcileContext<'_>, object: &Object, name: &str) -> Option<&'c str> {
+    let mut labels = namespace_of(cx, object)?.meta.labels.iter();
+    let found = labels.find(|label| cx.text(label.0).strip_prefix(LABEL_PREFIX) == Some(name))?;
+    Some(cx.text(found.1))
+}
+
+/// Checks a pod spec against the level that the object's namespace sets for a mode.
+pub(crate) fn compliance(cx: &ReconcileContext<'_>, object: &Object, mode: &str, spec: &Value) -> Compliance {
+    let Some(level) = level(cx, object, mode) else {
+        return Compliance::Compliant;
     };
-    let version = label("pod-security.kubernetes.io/enforce-version");
-    let version = version.and_then(|version| version.strip_prefix("v1.")?.parse::<u32>().ok());
+    let version = label(cx, object, &format!("{mode}-version")).unwrap_or("latest");
     let pod = PodSpec::new(spec);
-    if pod.violates_baseline() {
-        Compliance::Violating
-    } else if !pod.has_all_containers() {
-        Compliance::Unknown
-    } else if is_restricted && pod.violates_restricted() {
-        // Windows pods and pods in a user namespace are exempt from some checks.
-        let may_be_exempt = spec["os"]["name"] == "windows" || spec["hostUsers"] == false;
-        match may_be_exempt || version.is_some_and(|version| version < FULL_VERSION) {
-            true => Compliance::Unknown,
-            false => Compliance::Violating,
-        }
-    } else if pod.depends_on_version() {
+    let is_restricted = level == "restricted" && pod.has_all_containers();
+    let mut checks = pod.baseline_violations();
+    let violates_baseline = !checks.is_empty();
+    if is_restricted {
+        // A stricter check replaces each of these.
+        checks.retain(|check| {
+            !["non-default capabilities", "hostPath volumes", "seccompProfile"].contains(&check.0)
+        });
+        checks.extend(pod.restricted_violations());
+    }
+    // Windows pods and pods in a user namespace are exempt from some checks.
+    let standard = version
+        .strip_prefix("v1.")
+        .and_then(|standard| standard.parse::<u32>().ok());
+    let may_be_exempt = spec["os"]["name"] == "windows"
+        || spec["hostUsers"] == false
+        || standard.is_some_and(|standard| standard < FULL_VERSION);
+    if violates_baseline || !checks.is_empty() && !may_be_exempt {
+        Compliance::Violating(Violations {
+            level: format!("{level}:{version}"),
+            checks,
+        })
+    } else if !checks.is_empty() || !pod.has_all_containers() || pod.depends_on_version() {
         Compliance::Unknown
     } else {
         Compliance::Compliant
@@ -93,13 +137,13 @@ pub(crate) fn compliance(cx: &ReconcileContext<'_>, workload: &Object, spec: &Va
 
 pub(crate) struct PodSpec<'v> {
     spec: &'v Value,
-    /// Including the init containers.
+    /// With the init containers first.
     pub(crate) containers: Vec<&'v Value>,
 }
 
 impl<'v> PodSpec<'v> {
     pub(crate) fn new(spec: &'v Value) -> Self {
-        let lists = ["containers", "initContainers"].map(|list| json_array(&spec[list]));
+        let lists = ["initContainers", "containers"].map(|list| json_array(&spec[list]));
         let containers = lists.into_iter().flatten().collect();
         PodSpec { spec, containers }
     }
@@ -116,59 +160,182 @@ impl<'v> PodSpec<'v> {
         owners.flat_map(move |owner| values_at_path(&owner["securityContext"], path))
     }
 
-    /// Whether a field is set for the pod or else for every container.
-    fn sets_everywhere(&self, path: &str) -> bool {
-        let sets = |owner: &&Value| !values_at_path(&owner["securityContext"], path).is_empty();
-        sets(&self.spec) || self.containers.iter().all(sets)
+    /// Names the containers that match, such as `containers "a", "b"`.
+    fn containers_where(&self, matches: &dyn Fn(&Value) -> bool) -> Option<String> {
+        let containers = self.containers.iter().filter(|container| matches(container));
+        counted(
+            "container",
+            containers.map(|container| container["name"].to_string()),
+        )
     }
 
-    fn added_capabilities(&self) -> impl Iterator<Item = &'v str> {
-        self.settings("capabilities.add")
-            .flat_map(json_array)
-            .map(json_str)
-    }
-
-    fn violates_baseline(&self) -> bool {
-        let is_unconfined = |profile: &Value| !matches!(json_str(profile), "RuntimeDefault" | "Localhost");
-        let mut ports = self
-            .containers
-            .iter()
-            .flat_map(|container| values_at_path(container, "ports.hostPort"));
-        ["hostIPC", "hostNetwork", "hostPID"]
-            .iter()
-            .any(|field| self.spec[field] == true)
-            || !values_at_path(self.spec, "volumes.hostPath").is_empty()
-            || ports.any(|port| port != 0)
-            || self.settings("privileged").any(|value| value == true)
-            || self
-                .settings("windowsOptions.hostProcess")
-                .any(|value| value == true)
-            || self.settings("appArmorProfile.type").any(is_unconfined)
-            || self.settings("seccompProfile.type").any(is_unconfined)
-            || self.settings("seLinuxOptions.user").any(|value| value != "")
-            || self.settings("seLinuxOptions.role").any(|value| value != "")
-            || self
-                .added_capabilities()
-                .any(|name| !is_listed(BASELINE_CAPABILITIES, name))
-    }
-
-    fn violates_restricted(&self) -> bool {
-        let is_unrestricted = |container: &&Value| {
-            let context = &container["securityContext"];
-            context["allowPrivilegeEscalation"] != false
-                || !json_array(&context["capabilities"]["drop"])
-                    .iter()
-                    .any(|name| name == "ALL")
+    /// Names the pod and the containers whose security context has such a value at `path`.
+    fn setters(&self, path: &str, is_forbidden: &dyn Fn(&Value) -> bool) -> Option<String> {
+        let sets = |owner: &Value| {
+            values_at_path(&owner["securityContext"], path)
+                .into_iter()
+                .any(is_forbidden)
         };
-        let has_restricted_type =
-            |volume: &Value| RESTRICTED_VOLUMES.iter().any(|key| volume.get(key).is_some());
-        self.containers.iter().any(is_unrestricted)
-            || json_array(&self.spec["volumes"]).iter().any(has_restricted_type)
-            || self.added_capabilities().any(|name| name != "NET_BIND_SERVICE")
-            || self.settings("runAsUser").any(|user| user == 0)
-            || self.settings("runAsNonRoot").any(|value| value == false)
-            || !self.sets_everywhere("runAsNonRoot")
-            || !self.sets_everywhere("seccompProfile.type")
+        let owners = sets(self.spec)
+            .then(|| "pod".into())
+            .into_iter()
+            .chain(self.containers_where(&sets));
+        owners.reduce(|pod, containers| format!("{pod} and {containers}"))
+    }
+
+    /// Names the containers for which neither they nor the pod set the field.
+    fn omitters(&self, path: &str) -> Option<String> {
+        let omits = |owner: &Value| values_at_path(&owner["securityContext"], path).is_empty();
+        self.containers_where(&omits).filter(|_| omits(self.spec))
+    }
+
+    fn forbidden_capabilities(&self, allowed: &str) -> Option<String> {
+        let is_forbidden = |name: &&Value| !is_listed(allowed, json_str(name));
+        let who = self.setters("capabilities.add", &|names| {
+            json_array(names).iter().any(|name| is_forbidden(&name))
+        })?;
+        let names = distinct(
+            self.settings("capabilities.add")
+                .flat_map(json_array)
+                .filter(is_forbidden),
+        );
+        Some(format!(
+            "{who} must not include {names} in securityContext.capabilities.add"
+        ))
+    }
+
+    fn unconfined_profile(&self, path: &'static str, field: &str) -> Option<String> {
+        let is_unconfined = |profile: &Value| !matches!(json_str(profile), "RuntimeDefault" | "Localhost");
+        let types = distinct(self.settings(path).filter(|profile| is_unconfined(profile)));
+        Some(format!(
+            "{} must not set {field} to {types}",
+            self.setters(path, &is_unconfined)?
+        ))
+    }
+
+    fn volumes_with(&self, sources: &[&str]) -> Option<String> {
+        let volumes = json_array(&self.spec["volumes"]).iter();
+        let matching = volumes.filter(|volume| sources.iter().any(|source| volume.get(source).is_some()));
+        counted("volume", matching.map(|volume| volume["name"].to_string()))
+    }
+
+    /// In the order of upstream's ids.
+    fn baseline_violations(&self) -> Vec<(&'static str, String)> {
+        let enabled = |path: &str| {
+            let who = self.setters(path, &|value| value == true)?;
+            Some(format!("{who} must not set securityContext.{path}=true"))
+        };
+        let namespaces = ["hostNetwork", "hostPID", "hostIPC"]
+            .into_iter()
+            .filter(|field| self.spec[field] == true);
+        let host_ports = |container: &'_ Value| {
+            let ports = values_at_path(container, "ports.hostPort").into_iter();
+            Vec::from_iter(ports.filter(|port| *port != 0).map(Value::to_string))
+        };
+        let ports = counted(
+            "hostPort",
+            self.containers.iter().flat_map(|container| host_ports(container)),
+        );
+        let port_users = self.containers_where(&|container| !host_ports(container).is_empty());
+        let selinux = ["seLinuxOptions.user", "seLinuxOptions.role"]
+            .into_iter()
+            .find_map(|path| {
+                let who = self.setters(path, &|value| value != "")?;
+                Some(format!(
+                    "{who} set forbidden securityContext.{}",
+                    path.replace('.', ": ") + " may not be set"
+                ))
+            });
+        // Every sysctl that a later version allows is an IPv4 setting.
+        let sysctls = self.settings("sysctls.name").map(json_str);
+        let sysctls = sysctls.filter(|name| !is_listed(SAFE_SYSCTLS, name) && !name.starts_with("net.ipv4."));
+        failed([
+            (
+                "forbidden AppArmor profile",
+                self.unconfined_profile("appArmorProfile.type", "AppArmor profile type"),
+            ),
+            (
+                "non-default capabilities",
+                self.forbidden_capabilities(BASELINE_CAPABILITIES),
+            ),
+            (
+                "host namespaces",
+                Some(join(namespaces.map(|field| format!("{field}=true")))),
+            ),
+            ("hostPath volumes", self.volumes_with(&["hostPath"])),
+            (
+                "hostPort",
+                port_users
+                    .zip(ports)
+                    .map(|(who, ports)| format!("{who} {} {ports}", verb_use(&who))),
+            ),
+            ("privileged", enabled("privileged")),
+            ("seLinuxOptions", selinux),
+            (
+                "seccompProfile",
+                self.unconfined_profile(SECCOMP, "securityContext.seccompProfile.type"),
+            ),
+            ("forbidden sysctls", Some(join(sysctls.map(String::from)))),
+            ("hostProcess", enabled("windowsOptions.hostProcess")),
+        ])
+    }
+
+    fn restricted_violations(&self) -> Vec<(&'static str, String)> {
+        let must_set =
+            |who: Option<String>, setting: &str| Some(format!("{} must set securityContext.{setting}", who?));
+        let pod_or = |containers: Option<String>| Some(format!("pod or {}", containers?));
+        let escalating =
+            self.containers_where(&|one| one["securityContext"]["allowPrivilegeEscalation"] != false);
+        let capable = self.containers_where(&|one| {
+            json_array(&one["securityContext"]["capabilities"]["drop"])
+                .iter()
+                .all(|name| name != "ALL")
+        });
+        let capabilities = [
+            must_set(capable, "capabilities.drop=[\"ALL\"]"),
+            self.forbidden_capabilities("NET_BIND_SERVICE"),
+        ];
+        let types = RESTRICTED_VOLUMES
+            .iter()
+            .filter(|&&source| self.volumes_with(&[source]).is_some());
+        let types = counted(
+            "restricted volume type",
+            types.map(|source| format!("\"{source}\"")),
+        );
+        let volumes = self.volumes_with(RESTRICTED_VOLUMES).zip(types);
+        let non_root = self
+            .setters("runAsNonRoot", &|value| value == false)
+            .map(|who| format!("{who} must not set securityContext.runAsNonRoot=false"))
+            .or_else(|| must_set(pod_or(self.omitters("runAsNonRoot")), "runAsNonRoot=true"));
+        let seccomp = self
+            .unconfined_profile(SECCOMP, "securityContext.seccompProfile.type")
+            .or_else(|| {
+                must_set(
+                    pod_or(self.omitters(SECCOMP)),
+                    "seccompProfile.type to \"RuntimeDefault\" or \"Localhost\"",
+                )
+            });
+        let root_users = self.setters("runAsUser", &|user| user == 0);
+        failed([
+            (
+                "allowPrivilegeEscalation != false",
+                must_set(escalating, "allowPrivilegeEscalation=false"),
+            ),
+            (
+                "unrestricted capabilities",
+                Some(Vec::from_iter(capabilities.into_iter().flatten()).join("; ")),
+            ),
+            (
+                "restricted volume types",
+                volumes.map(|(which, types)| format!("{which} {} {types}", verb_use(&which))),
+            ),
+            ("runAsNonRoot != true", non_root),
+            (
+                "runAsUser=0",
+                root_users.map(|who| format!("{who} must not set runAsUser=0")),
+            ),
+            ("seccompProfile", seccomp),
+        ])
     }
 
     /// Whether the pod has a setting that only some versions of the standard allow.
@@ -193,4 +360,31 @@ impl<'v> PodSpec<'v> {
 
 fn is_listed(list: &str, name: &str) -> bool {
     list.split_whitespace().any(|listed| listed == name)
+}
+
+/// The checks that have details.
+fn failed<const N: usize>(checks: [(&'static str, Option<String>); N]) -> Vec<(&'static str, String)> {
+    let checks = checks
+        .into_iter()
+        .filter_map(|(reason, detail)| Some((reason, detail?)));
+    checks.filter(|check| !check.1.is_empty()).collect()
+}
+
+fn join(items: impl Iterator<Item = String>) -> String {
+    Vec::from_iter(items).join(", ")
+}
+
+fn distinct<'v>(values: impl Iterator<Item = &'v Value>) -> String {
+    join(BTreeSet::from_iter(values.map(Value::to_string)).into_iter())
+}
+
+/// Such as `volumes "a", "b"`. `None` if there are no items.
+fn counted(noun: &str, items: impl Iterator<Item = String>) -> Option<String> {
+    let items = Vec::from_iter(items);
+    let plural = if items.len() > 1 { "s" } else { "" };
+    (!items.is_empty()).then(|| format!("{noun}{plural} {}", items.join(", ")))
+}
+
+fn verb_use(subjects: &str) -> &'static str {
+    if subjects.contains(',') { "use" } else { "uses" }
 }

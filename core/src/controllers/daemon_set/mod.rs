@@ -23,6 +23,7 @@ pub(super) const DAEMON_SETS: Reconciler = Reconciler {
         (
             DAEMON_SET,
             &[
+                "spec.minReadySeconds",
                 "spec.updateStrategy",
                 "spec.template.spec.hostNetwork",
                 "status.currentNumberScheduled",
@@ -98,6 +99,11 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             && cx.label(pod, pods::REVISION_LABEL) != hash.as_deref()
             && !(cx.is_whole(daemon_set) && pods::has_generation_of(cx.cluster, pod, daemon_set))
     };
+    let is_available = pods::availability(
+        cx,
+        &fields["spec"],
+        &mut pods_per_node.values().flatten().copied(),
+    );
     let (mut outdated, mut disrupted_count, mut lacks_pod) = (Vec::new(), 0, false);
     for (&node, node_pods) in pods_per_node.iter() {
         let mut active = Vec::from_iter(node_pods.iter().copied().filter(|pod| is_active(pod)));
@@ -117,15 +123,15 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
                 create_pod(cx, node);
                 lacks_pod = true;
             }
-            (Some(old), Some(new)) if pods::is_healthy(new) || !pods::is_healthy(old) => {
+            (Some(old), Some(new)) if is_available(new) || !is_available(old) => {
                 cx.delete(Rule("CTL-5"), old)
             }
             (Some(old), None) => outdated.push((node, old)),
             _ => {}
         }
         disrupted_count += usize::from(match max_surge {
-            0 => !old.xor(new).is_some_and(pods::is_healthy),
-            _ => old.and(new).is_some_and(|new| !pods::is_healthy(new)),
+            0 => !old.xor(new).is_some_and(&is_available),
+            _ => old.and(new).is_some_and(|new| !is_available(new)),
         });
     }
     // A creation that fails ends the sync. One that succeeds causes another.
@@ -135,15 +141,15 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     // A rollout also deletes the old pods that cannot be replaced. With a surge, it waits until enough others are ready.
     let lingering_unavailable_count = lingering_pods
         .iter()
-        .filter(|pod| max_surge == 0 && !pods::is_healthy(pod))
+        .filter(|pod| max_surge == 0 && !is_available(pod))
         .count();
     let mut remaining_disruptions =
         max_disruptions.saturating_sub(disrupted_count + lingering_unavailable_count);
     let available_count = pods_per_node
         .values()
-        .filter(|pods| pods.iter().any(|pod| pods::is_healthy(pod)))
+        .filter(|pods| pods.iter().any(|pod| is_available(pod)))
         .count()
-        + lingering_pods.iter().filter(|pod| pods::is_healthy(pod)).count();
+        + lingering_pods.iter().filter(|pod| is_available(pod)).count();
     let mut surplus = available_count.saturating_sub(pods_per_node.len());
     for pod in lingering_pods {
         let allowance = if max_surge > 0 {
@@ -151,14 +157,14 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         } else {
             &mut remaining_disruptions
         };
-        if is_old(cx, pod) && (*allowance > 0 || !pods::is_healthy(pod)) {
-            *allowance -= usize::from(pods::is_healthy(pod));
+        if is_old(cx, pod) && (*allowance > 0 || !is_available(pod)) {
+            *allowance -= usize::from(is_available(pod));
             cx.delete(Rule("CTL-5"), pod);
         }
     }
     for (node, old) in outdated {
-        if remaining_disruptions > 0 || !pods::is_healthy(old) {
-            remaining_disruptions -= usize::from(pods::is_healthy(old));
+        if remaining_disruptions > 0 || !is_available(old) {
+            remaining_disruptions -= usize::from(is_available(old));
             if max_surge > 0 {
                 create_pod(cx, node)
             } else {

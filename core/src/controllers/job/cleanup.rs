@@ -1,5 +1,5 @@
 //! The controllers that delete finished Jobs (upstream: `processJob` in `ttlafterfinished`, and `cleanupFinishedJobs`
-//! in `cronjob`). In a snapshot, they react only to what changes during the simulation. CronJob schedules do not fire.
+//! in `cronjob`). In a snapshot, they react only to what changes during the simulation.
 
 use super::policy;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*, pods};
@@ -8,7 +8,6 @@ use crate::object::{Duration, Object, ObjectKey, Time, parse_api_time};
 use alloc::vec::Vec;
 use serde_json::json;
 
-const CRON_JOB: GroupKind = ("batch", "CronJob");
 const HISTORY_LIMITS: [&str; 2] = ["failedJobsHistoryLimit", "successfulJobsHistoryLimit"];
 const TTL: &str = "ttlSecondsAfterFinished";
 /// The longest TTL that is simulated. A longer one would outlast the default time limit of a simulation run.
@@ -28,26 +27,12 @@ pub(crate) const TTL_AFTER_FINISHED: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
-pub(crate) const CRON_JOBS: Reconciler = Reconciler {
-    id: ControllerId::CronJob,
-    reads: &[
-        (
-            CRON_JOB,
-            &["spec.failedJobsHistoryLimit", "spec.successfulJobsHistoryLimit"],
-        ),
-        (JOB, &["status.startTime"]),
-    ],
-    related_keys: history_keys,
-    sync: trim_history,
-    ..Reconciler::DEFAULT
-};
-
 fn job_key(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     Vec::from_iter(cx.own_or_controller_key(object, JOB))
 }
 
 /// Like [`job_key`], and for a CronJob with a changed limit, its Jobs.
-fn history_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
+pub(super) fn history_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     if !cx.is_kind(object.kind, CRON_JOB) || !has_changed(cx, object, &HISTORY_LIMITS) {
         return job_key(cx, object);
     }
@@ -67,7 +52,7 @@ fn has_changed(cx: &mut ReconcileContext<'_>, object: &Object, keys: &[&str]) ->
 
 /// Returns `Some(true)` if the Job failed, `Some(false)` if it succeeded, and `None` if it has not finished. A Job is
 /// not finished until all its pods have stopped.
-fn has_failed_if_finished(cx: &mut ReconcileContext<'_>, job: &Object) -> Option<bool> {
+pub(super) fn has_failed_if_finished(cx: &mut ReconcileContext<'_>, job: &Object) -> Option<bool> {
     let fields = cx.fields(job);
     let (spec, status) = (&fields["spec"], &fields["status"]);
     let has_condition = |condition_type: &str| {
@@ -132,7 +117,7 @@ fn delete_after_ttl(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()>
     Some(())
 }
 
-fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
+pub(super) fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let job = cx.get_active(key)?;
     let cron_job = cx
         .controller(job)
@@ -161,7 +146,13 @@ fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let sort_key = |position: usize| {
         let (fields, job) = &history[position];
         let start_time = json_str(&fields["status"]["startTime"]);
-        (start_time.is_empty(), start_time, cx.text(job.meta.name))
+        let started_in_run = fields["status"]["startedAt"].as_i64();
+        (
+            start_time.is_empty(),
+            start_time,
+            started_in_run,
+            cx.text(job.meta.name),
+        )
     };
     let is_surplus = |position: &usize| {
         (0..history.len())
@@ -176,7 +167,7 @@ fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     Some(())
 }
 
-fn delete(cx: &mut ReconcileContext<'_>, rule: Rule, job: &Object, policy: Policy) {
+pub(super) fn delete(cx: &mut ReconcileContext<'_>, rule: Rule, job: &Object, policy: Policy) {
     if !job.meta.is_deleting() {
         cx.delete_with(
             rule,

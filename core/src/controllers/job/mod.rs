@@ -1,8 +1,10 @@
 //! The Job controller (upstream: `syncJob`, `isPodFailed`, `canRemoveFinalizer` and `handleSingleOrphanPod` in `job`).
 
 pub(super) mod cleanup;
+pub(crate) mod cron_job;
 mod policy;
 mod progress;
+pub(crate) mod schedule;
 
 use super::reconcile::{placement, pods};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};

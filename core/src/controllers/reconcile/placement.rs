@@ -15,7 +15,10 @@ pub(crate) fn spec_selector(cx: &mut ReconcileContext<'_>, object: &Object) -> O
     let selector_json = &fields["spec"]["selector"];
     // Kinds of the core group have a plain map of labels.
     let labels = if cx.cluster.kinds.get(object.kind).group == Name::EMPTY {
-        selector_json
+        // That of a ReplicationController defaults to the labels of its template.
+        Some(selector_json)
+            .filter(|selector| selector.as_object().is_some_and(|labels| !labels.is_empty()))
+            .unwrap_or(&fields["spec"]["template"]["metadata"]["labels"])
     } else {
         &selector_json["matchLabels"]
     };

@@ -3,10 +3,13 @@
 use super::placement;
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, json_str};
-use crate::controllers::workloads::{Claim, Claimer, controller_of, controller_reference, release_patch};
+use crate::controllers::workloads::{
+    Claim, Claimer, controller_of, controller_reference, ready_since, release_patch,
+};
 use crate::model::{Cluster, ControllerId, OwnerDirective, OwnerPatch, Patch, PatchForm, Rule};
 use crate::object::{
-    ConditionStatus, Facts, LabelSelector, List, Name, Object, ObjectKey, PodDetail, PodFacts, PodPhase,
+    ConditionStatus, Duration, Facts, LabelSelector, List, Name, Object, ObjectKey, PodDetail, PodFacts,
+    PodPhase, Time,
 };
 use alloc::format;
 use alloc::sync::Arc;
@@ -354,4 +357,42 @@ pub(crate) fn scaled_int_or_percent(value: &Value, total: usize, default: usize)
     percent.map_or(count_or(value, default), |percent| {
         total.saturating_mul(percent.into()).div_ceil(100)
     })
+}
+
+/// The workload that controls a pod. For the pod of a Deployment's ReplicaSet, that is the Deployment.
+pub(crate) fn workload_of(cx: &ReconcileContext<'_>, pod: &Object) -> Option<ObjectKey> {
+    if !matches!(pod.facts, Facts::Pod(_)) {
+        return None;
+    }
+    let kinds = [REPLICA_SET, STATEFUL_SET, DAEMON_SET, JOB, REPLICATION_CONTROLLER];
+    let key = kinds
+        .iter()
+        .find_map(|kind| cx.own_or_controller_key(pod, *kind))?;
+    let deployment = cx
+        .last_known(key)
+        .and_then(|replica_set| cx.own_or_controller_key(replica_set, DEPLOYMENT));
+    Some(deployment.unwrap_or(key))
+}
+
+/// Returns a test for whether one of these pods has been ready for the `minReadySeconds` of its set, and syncs the set
+/// again when the next one has.
+pub(crate) fn availability(
+    cx: &mut ReconcileContext<'_>,
+    set_spec: &Value,
+    pods: &mut dyn Iterator<Item = &Object>,
+) -> impl Fn(&Object) -> bool + use<> {
+    let minimum = Duration::from_secs(count_or(&set_spec["minReadySeconds"], 0) as i64);
+    let is_needed = minimum > Duration::ZERO && !cx.config.is_settling;
+    let mut too_new = crate::Set::default();
+    for pod in pods.take_while(|_| is_needed) {
+        // The pods that a cluster starts with have been ready for long enough.
+        let since = ready_since(pod, Name::READY)
+            .flatten()
+            .filter(|&time| time > Time::START);
+        if let Some(time) = since.map(|time| time + minimum).filter(|&time| time > cx.now) {
+            too_new.insert(pod.meta.uid);
+            cx.wake_at(time);
+        }
+    }
+    move |pod| is_healthy(pod) && !too_new.contains(&pod.meta.uid)
 }

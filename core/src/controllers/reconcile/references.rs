@@ -4,6 +4,7 @@ use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kind
 use crate::controllers::storage::volumes;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::format;
+use alloc::string::String;
 use alloc::vec::Vec;
 use serde_json::Value;
 
@@ -20,7 +21,7 @@ pub(crate) const WORKLOAD_KINDS: [GroupKind; 7] = [
     DAEMON_SET,
     REPLICATION_CONTROLLER,
     JOB,
-    ("batch", "CronJob"),
+    CRON_JOB,
 ];
 
 /// What a workload needs a referenced object for.
@@ -118,7 +119,7 @@ pub(crate) const READS: &[(GroupKind, &[&str])] = &[
     (DAEMON_SET, TEMPLATE_FIELDS),
     (REPLICATION_CONTROLLER, TEMPLATE_FIELDS),
     (JOB, TEMPLATE_FIELDS),
-    (("batch", "CronJob"), JOB_TEMPLATE_FIELDS),
+    (CRON_JOB, JOB_TEMPLATE_FIELDS),
     (SERVICE_ACCOUNT, &["imagePullSecrets.name"]),
 ];
 
@@ -231,13 +232,30 @@ pub(crate) fn required_objects(
 
 /// The missing objects that make admission reject the workload's new pods.
 pub(crate) fn missing_for_admission(cx: &mut ReconcileContext<'_>, workload: &Object) -> Vec<ObjectKey> {
-    let required = required_objects(cx, workload, Some(Purpose::Admission)).into_iter();
-    let keys = required.map(|(key, _)| key);
-    // Every cluster has the system PriorityClasses, and no other class may have their prefix.
-    let is_built_in =
-        |key: &ObjectKey| cx.is_kind(key.kind, PRIORITY_CLASS) && cx.text(key.name).starts_with("system-");
-    keys.filter(|key| cx.is_absent(*key) && !is_built_in(key))
-        .collect()
+    let fields = cx.fields(workload);
+    let spec = &pod_template(&fields).unwrap_or(&fields)["spec"];
+    missing_in_spec(cx, workload.meta.namespace, spec)
+}
+
+/// The missing objects that make admission reject a pod with this spec.
+pub(crate) fn missing_in_spec(
+    cx: &mut ReconcileContext<'_>,
+    namespace: Name,
+    spec: &Value,
+) -> Vec<ObjectKey> {
+    let references = POD_REFERENCES
+        .iter()
+        .filter(|reference| reference.1 == Purpose::Admission);
+    let keys = references.filter_map(|&(kind, _, _, field)| {
+        let deprecated = spec.get("serviceAccount").filter(|_| kind == SERVICE_ACCOUNT);
+        let name = spec.get(field).or(deprecated)?.as_str()?;
+        // Every cluster has the system PriorityClasses, and no other class may have their prefix.
+        let is_built_in = (kind, name) == (SERVICE_ACCOUNT, "default")
+            || kind == PRIORITY_CLASS && name.starts_with("system-");
+        let key = (!name.is_empty() && !is_built_in).then(|| cx.key_named(kind, namespace, name))??;
+        cx.is_missing(key).then_some(key)
+    });
+    keys.collect()
 }
 
 /// Whether the snapshot shows that this ConfigMap does not exist. Every namespace has `kube-root-ca.crt`, which has no
@@ -250,15 +268,14 @@ pub(crate) fn is_missing_config_map(cx: &mut ReconcileContext<'_>, key: ObjectKe
         && cx.last_known(key).is_none()
 }
 
-/// The API server's message for a pod that refers to this missing object.
-pub(crate) fn admission_message(cx: &mut ReconcileContext<'_>, missing: ObjectKey) -> Name {
+/// The API server's words for a pod that refers to this missing object.
+pub(crate) fn admission_message(cx: &ReconcileContext<'_>, missing: ObjectKey) -> String {
     let (namespace, name) = (cx.text(missing.namespace), cx.text(missing.name));
-    let cause = if cx.is_kind(missing.kind, SERVICE_ACCOUNT) {
+    if cx.is_kind(missing.kind, SERVICE_ACCOUNT) {
         format!("error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not found")
     } else if cx.is_kind(missing.kind, PRIORITY_CLASS) {
         format!("no PriorityClass with name {name} was found")
     } else {
         format!("pod rejected: RuntimeClass \"{name}\" not found")
-    };
-    cx.intern(&format!("pods is forbidden: {cause}"))
+    }
 }

@@ -7,7 +7,9 @@ use crate::controllers::reconcile::{GroupKind, ReconcileContext, json_array, jso
 use crate::controllers::workloads::controller_of;
 use crate::hash::Quantity;
 use crate::object::{List, Name, Object};
-use alloc::string::ToString;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 use serde_json::Value;
 
 /// The paths of the fields, by kind. See [`fields_read`](crate::kept_fields::fields_read) for the syntax.
@@ -35,6 +37,20 @@ pub(crate) const READS: &[(GroupKind, &[&str])] = &[
 pub fn milli_value(quantity: &Value) -> Option<i64> {
     let text = quantity.as_str().map_or_else(|| quantity.to_string(), Into::into);
     Some(Quantity::parse(&text).ok()?.milli_value())
+}
+
+/// The fields of a container that give its requests. The API server uses the limit where a request is absent.
+pub(crate) const REQUESTS: &[&str] = &["limits", "requests"];
+
+/// The shortest canonical quantity for thousandths of a resource. Only an amount of bytes can have a binary suffix.
+pub fn format_amount(resource: &str, milli: i64) -> String {
+    let is_bytes = ["memory", "storage", "hugepages"]
+        .iter()
+        .any(|word| resource.contains(word));
+    let binary = (is_bytes && milli % 1_024_000 == 0).then(|| format!("{}Ki", milli / 1_024_000));
+    let forms = binary.into_iter().chain([format!("{milli}m")]);
+    let canonical = forms.filter_map(|text| Some(Quantity::parse(&text).ok()?.canonical()));
+    canonical.min_by_key(String::len).unwrap_or_default()
 }
 
 impl Amounts {
@@ -71,15 +87,20 @@ impl Amounts {
 /// The requests by which the scheduler ranks nodes (upstream: `DefaultMilliCPURequest` and `DefaultMemoryRequest`).
 pub(crate) fn non_zero_requests(cx: &mut ReconcileContext<'_>, spec: &Value) -> Amounts {
     let defaults = [(cx.intern("cpu"), 100), (cx.intern("memory"), (200 << 20) * 1000)];
-    spec_requests(cx, spec, &defaults)
+    spec_amounts(cx, spec, REQUESTS, &defaults)
 }
 
+/// The total of a pod spec. Of the `fields` of a container's `resources`, the last one that names a resource counts.
 /// `defaults` apply to each container that does not name their resources.
-fn spec_requests(cx: &mut ReconcileContext<'_>, spec: &Value, defaults: &[(Name, i64)]) -> Amounts {
+pub(crate) fn spec_amounts(
+    cx: &mut ReconcileContext<'_>,
+    spec: &Value,
+    fields: &[&str],
+    defaults: &[(Name, i64)],
+) -> Amounts {
     let mut container_requests = |container: &Value| {
-        // The API server uses the limit where a request is absent.
         let mut amounts = Amounts(defaults.to_vec());
-        for field in ["limits", "requests"] {
+        for field in fields {
             amounts.merge(
                 &Amounts::parse(cx, &container["resources"][field]).0,
                 |_, stated| stated,
@@ -100,9 +121,9 @@ fn spec_requests(cx: &mut ReconcileContext<'_>, spec: &Value, defaults: &[(Name,
         total.merge(&container_requests(container).0, i64::saturating_add);
     }
     total.merge(&startup_peak.0, i64::max);
-    total.merge(&Amounts::parse(cx, &spec["resources"]["requests"]).0, |_, pod| {
-        pod
-    });
+    if let Some(field) = fields.last() {
+        total.merge(&Amounts::parse(cx, &spec["resources"][field]).0, |_, pod| pod);
+    }
     total.merge(&Amounts::parse(cx, &spec["overhead"]).0, i64::saturating_add);
     total
 }
@@ -125,25 +146,44 @@ fn admitted_spec(cx: &ReconcileContext<'_>, controller_uid: Name) -> Value {
 
 /// What the pod requests, including its place in the node's limit on pods. No amount is zero.
 pub(crate) fn requests(cx: &mut ReconcileContext<'_>, pod: &Object) -> List<(Name, i64)> {
-    let creator = creator(cx, pod);
-    let key = (
-        cx.fields_json(pod),
-        cx.stored_manifest(pod).map_or(creator, |_| pod.meta.uid),
-    );
+    let key = cache_key(cx, pod);
     if let Some(requests) = cx.requests_by_fields.get(&key) {
         return requests.clone();
     }
-    let (fields, admitted) = (cx.fields(pod), admitted_spec(cx, creator));
-    let mut amounts = spec_requests(cx, &fields["spec"], &[]);
-    // The fields of a template have only CPU and memory.
-    for spec in [&admitted, &cx.manifest(pod)["spec"]] {
-        amounts.merge(&spec_requests(cx, spec, &[]).0, i64::max);
+    let mut amounts = pod_amounts(cx, pod, REQUESTS);
+    amounts.push((cx.intern("pods"), 1000));
+    cx.requests_by_fields.entry(key).or_insert(amounts.into()).clone()
+}
+
+/// The pod's limits. No amount is zero.
+pub(crate) fn limits(cx: &mut ReconcileContext<'_>, pod: &Object) -> List<(Name, i64)> {
+    let key = cache_key(cx, pod);
+    if let Some(limits) = cx.limits_by_fields.get(&key) {
+        return limits.clone();
     }
-    amounts.0.push((cx.intern("pods"), 1000));
+    let amounts = pod_amounts(cx, pod, &["limits"]);
+    cx.limits_by_fields.entry(key).or_insert(amounts.into()).clone()
+}
+
+fn cache_key(cx: &ReconcileContext<'_>, pod: &Object) -> (Name, Name) {
+    let uid = cx
+        .stored_manifest(pod)
+        .map_or_else(|| creator(cx, pod), |_| pod.meta.uid);
+    (cx.fields_json(pod), uid)
+}
+
+fn pod_amounts(cx: &mut ReconcileContext<'_>, pod: &Object, fields: &[&str]) -> Vec<(Name, i64)> {
+    let mut amounts = Amounts::default();
+    // The fields of a template have only CPU and memory.
+    for spec in [
+        &cx.fields(pod)["spec"],
+        &admitted_spec(cx, creator(cx, pod)),
+        &cx.manifest(pod)["spec"],
+    ] {
+        amounts.merge(&spec_amounts(cx, spec, fields, &[]).0, i64::max);
+    }
     amounts.0.retain(|(_, amount)| *amount > 0);
-    let requests = List::from(amounts.0);
-    cx.requests_by_fields.insert(key, requests.clone());
-    requests
+    amounts.0
 }
 
 pub(crate) fn priority(cx: &mut ReconcileContext<'_>, pod: &Object) -> i64 {

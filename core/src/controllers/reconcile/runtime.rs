@@ -40,11 +40,13 @@ pub(crate) struct Reconcilers {
     parsed_fields: Map<Name, Arc<Value>>,
     /// See [`ReconcileContext::requests_by_fields`].
     requests_by_fields: Map<(Name, Name), List<(Name, i64)>>,
+    /// See [`ReconcileContext::limits_by_fields`].
+    limits_by_fields: Map<(Name, Name), List<(Name, i64)>>,
     node_infos: NodeInfos,
     /// See [`ReconcileContext::job_finish_times`].
     job_finish_times: Map<Name, Time>,
     /// See [`ReconcileContext::pod_start_times`].
-    pub(crate) pod_start_times: Map<Name, Option<Time>>,
+    pub(crate) pod_start_times: Map<Name, Time>,
     /// See [`ReconcileContext::abandoned_disks`].
     pub(crate) abandoned_disks: Map<Name, AbandonedDisk>,
     /// See [`ReconcileContext::epoch_unix_s`].
@@ -152,6 +154,7 @@ impl Reconcilers {
             unfinalizable_uids: &self.unfinalizable_uids,
             argo_tracked_objects: &mut self.argo_tracked_objects,
             requests_by_fields: &mut self.requests_by_fields,
+            limits_by_fields: &mut self.limits_by_fields,
             node_infos: &mut self.node_infos,
             job_finish_times: &mut self.job_finish_times,
             pod_start_times: &self.pod_start_times,
@@ -364,17 +367,14 @@ impl Reconcilers {
         Some((self.running[task.0].actor(), plan, synced_object))
     }
 
-    /// The message with which admission rejects a workload's new pod. Returns `None` in a terminating namespace,
-    /// because the NamespaceLifecycle plugin rejects the pod first (NS-4).
-    pub(crate) fn admission_rejection(&mut self, pod: &Object, cx: &mut Context<'_>) -> Option<Name> {
-        let mut reconcile_cx = self.reconcile_context(0, cx);
-        let owner = reconcile_cx
-            .controller(pod)
-            .filter(|_| !reconcile_cx.is_terminating(pod.meta.namespace))?;
-        let refusal = crate::controllers::admission::refusal::refusal(&mut reconcile_cx, owner)?;
-        let (message, owner) = (refusal.message(&mut reconcile_cx), owner.key());
-        self.rejected_workloads.insert(owner);
-        Some(message)
+    /// The queued syncs, with the earliest first.
+    pub(crate) fn timers(&self) -> impl Iterator<Item = (Time, ObjectKey)> {
+        self.queue.iter().map(|(&(due, _), &(_, key))| (due, key))
+    }
+
+    /// The object, or its last state if it was deleted.
+    pub(crate) fn last_known(&self, key: ObjectKey) -> Option<&Object> {
+        Some(&self.cache.entries.get(&key)?.object)
     }
 
     /// Requeues the workloads that had a new pod rejected by admission control.
@@ -437,6 +437,9 @@ impl Controller for Reconcilers {
             ),
         };
         let deleted_at = (event.change == Change::Deleted).then_some(cx.now);
+        if deleted_at.is_some() {
+            self.pod_start_times.swap_remove(&object.meta.uid);
+        }
         self.store(
             Entry {
                 object,

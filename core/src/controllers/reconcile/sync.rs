@@ -30,11 +30,13 @@ pub(crate) struct ReconcileContext<'a> {
     /// Caches what pods request, by their interned fields and a UID: that of a pod with a manifest, or else that of a
     /// new pod's controller.
     pub(crate) requests_by_fields: &'a mut Map<(Name, Name), List<(Name, i64)>>,
+    /// The same for their limits.
+    pub(crate) limits_by_fields: &'a mut Map<(Name, Name), List<(Name, i64)>>,
     pub(crate) node_infos: &'a mut NodeInfos,
     /// When each finished Job finished, by its UID.
     pub(crate) job_finish_times: &'a mut Map<Name, Time>,
-    /// When the start delay of each scheduled pod ends, by its UID. A pod for which no node was found has `None`.
-    pub(crate) pod_start_times: &'a Map<Name, Option<Time>>,
+    /// When the start delay of each pod that the run starts ends, by its UID.
+    pub(crate) pod_start_times: &'a Map<Name, Time>,
     /// The zonal volumes that were left attached to a failed or deleted node, by the UIDs of their claims.
     pub(crate) abandoned_disks: &'a Map<Name, AbandonedDisk>,
     /// The Unix time at [`Time::START`], if it is known.
@@ -60,6 +62,8 @@ pub(crate) struct Plan {
     pub(crate) field_updates: Vec<(ObjectKey, Name)>,
     /// A group version, and whether its discovery fails from now on.
     pub(crate) discovery_change: Option<(Name, bool)>,
+    /// A field that is not simulated, and that would have changed this sync.
+    pub(crate) unsimulated: Option<&'static str>,
     /// When to sync the key again.
     pub(super) requeue_at: Option<Time>,
 }
@@ -70,6 +74,8 @@ pub(crate) struct Write {
     pub(crate) request: Request,
     /// For a create request, the fields of the new object, as interned JSON.
     pub(crate) fields_json: Option<Name>,
+    /// For a create request, the whole manifest of the new object, unless it inherits that of its controller.
+    pub(crate) manifest: Option<Arc<str>>,
 }
 
 /// The elements of a JSON array, or an empty slice for any other value.
@@ -336,6 +342,22 @@ impl<'a> ReconcileContext<'a> {
         template.map(Value::take).unwrap_or(json)
     }
 
+    /// The [`ReconcileContext::manifest`] of an object if it is whole, and otherwise its fields.
+    pub(crate) fn all_known_fields(&mut self, object: &Object) -> Arc<Value> {
+        if self.stored_manifest(object).is_some_and(|stored| stored.is_whole) {
+            Arc::new(self.manifest(object))
+        } else {
+            self.fields(object)
+        }
+    }
+
+    /// Whether the containers of a pod or a workload are placeholders, because the user has only drawn it.
+    pub(crate) fn is_drawn(&self, object: &Object) -> bool {
+        // The longest chain is a pod, its ReplicaSet and its Deployment.
+        let mut chain = core::iter::successors(Some(object), |object| self.controller(object)).take(3);
+        chain.any(|object| self.cluster.contents.is_drawn(object.meta.uid))
+    }
+
     pub(crate) fn stored_manifest(&self, object: &Object) -> Option<&Manifest> {
         let written = self.manifests.get(&object.meta.uid);
         match self.is_whole(object) {
@@ -554,6 +576,7 @@ impl ReconcileContext<'_> {
             rule,
             request: Request { target, verb },
             fields_json,
+            manifest: None,
         });
     }
 }

@@ -26,6 +26,7 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
         (
             STATEFUL_SET,
             &[
+                "spec.minReadySeconds",
                 "spec.ordinals",
                 "spec.persistentVolumeClaimRetentionPolicy",
                 "spec.podManagementPolicy",
@@ -208,6 +209,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         delete_surplus(cx)?;
     }
     let (mut lacks_pod, mut has_failed) = (false, false);
+    let is_available = pods::availability(cx, spec, &mut pods_by_ordinal.values().copied());
     for ordinal in desired_ordinals
         .clone()
         .take(pods_by_ordinal.len() + pods::BURST_REPLICAS)
@@ -246,7 +248,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         }
         // Upstream's `slowStartBatch` takes 1, 2, 4… ordinals at a time, and stops after a batch with a failure.
         let ends_batch = (ordinal - start + 2).is_power_of_two();
-        if is_ordered && !pod.is_some_and(pods::is_healthy) || has_failed && ends_batch {
+        if is_ordered && !pod.is_some_and(&is_available) || has_failed && ends_batch {
             return None;
         }
     }
@@ -264,9 +266,13 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         let pod = pods_by_ordinal.get(&ordinal)?;
         if cx.label(pod, pods::REVISION_LABEL) != Some(&update_revision) {
             cx.delete(Rule("CTL-5"), pod);
+            let limit = &spec["updateStrategy"]["rollingUpdate"]["maxUnavailable"];
+            if pods::scaled_int_or_percent(limit, desired_ordinals.len(), 1) > 1 {
+                cx.plan.unsimulated = Some("unavailable");
+            }
             break;
         }
-        if !pods::is_healthy(pod) {
+        if !is_available(pod) {
             break;
         }
     }

@@ -1,7 +1,8 @@
 //! The attach/detach controller (upstream: `reconcile` in `volume/attachdetach/reconciler`). It also does the work of a
 //! CSI driver's external-attacher. A driver is assumed to require attachment only if the cluster has or had a
-//! VolumeAttachment for that driver. A zonal volume stands for a cloud disk, so it waits for its detach even without one.
+//! VolumeAttachment for that driver. A volume that is known or assumed to be a disk waits for its detach even without one.
 
+use super::provisioners::Reach;
 use super::volumes;
 use crate::controllers::pod_gc;
 use crate::controllers::reconcile::{
@@ -9,7 +10,7 @@ use crate::controllers::reconcile::{
 };
 use crate::controllers::storage::disks;
 use crate::model::{ControllerId, Rule};
-use crate::object::{ConditionStatus, Duration, Facts, Name, Object, ObjectKey, Time};
+use crate::object::{ConditionStatus, Duration, Facts, Name, Object, ObjectKey, PodPhase, Time};
 use alloc::format;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
@@ -152,7 +153,7 @@ pub(crate) struct AbandonedDisk {
     pub(crate) since: Time,
 }
 
-/// Why a zonal volume is still attached to another node.
+/// Why a disk is still attached to another node.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum DetachWait {
     /// The controller detaches it by force at this time.
@@ -161,21 +162,52 @@ pub(crate) enum DetachWait {
     InUse,
 }
 
-/// The claims of the pod whose volumes are zonal, and have no VolumeAttachment that could be simulated instead.
+/// The claims of the pod whose volumes are disks, and have no VolumeAttachment that could be simulated instead.
 pub(crate) fn assumed_disks<'a>(cx: &mut ReconcileContext<'a>, pod: &Object) -> Vec<&'a Object> {
-    if !cx.config.has_zonal_volumes() {
+    if cx.config.zonal_volumes == Some(false) {
         return Vec::new();
     }
     let mounts = volumes::mounts(cx, pod);
     let disks = mounts.iter().filter_map(|mount| {
         let claim = cx.get(mount.claim)?;
-        let volume = disks::volume_of(cx, claim)?;
-        let has_attachment = !cx
-            .indexed_by_reconciler(ControllerId::AttachDetach, volume.key())
-            .is_empty();
-        (!has_attachment && disks::is_disk(cx, claim, Some(volume))).then_some(claim)
+        // A dump shows by its VolumeAttachments which of its volumes are disks.
+        let volume = disks::volume_of(cx, claim)
+            .filter(|volume| cx.config.has_zonal_volumes() || !cx.is_from_snapshot(volume))?;
+        (!has_attachment(cx, volume)
+            && matches!(disks::reach(cx, claim, Some(volume)), Reach::Zone | Reach::Region))
+        .then_some(claim)
     });
     disks.collect()
+}
+
+fn has_attachment(cx: &ReconcileContext<'_>, volume: &Object) -> bool {
+    !cx.indexed_by_reconciler(ControllerId::AttachDetach, volume.key())
+        .is_empty()
+}
+
+/// The pod on another node that has one of this pod's disks, which only one node can attach (CTL-54). Of the pods that
+/// have not started, the oldest gets the disk.
+pub(crate) fn holder_on_other_node<'a>(cx: &mut ReconcileContext<'a>, pod: &Object) -> Option<&'a Object> {
+    let mut claims = assumed_disks(cx, pod);
+    for mount in volumes::mounts(cx, pod) {
+        claims.extend(cx.get(mount.claim).filter(|claim| {
+            disks::volume_of(cx, claim).is_some_and(|volume| {
+                has_attachment(cx, volume) && !allows_multi_attach(&cx.fields(volume)["spec"])
+            })
+        }));
+    }
+    claims.into_iter().find_map(|claim| {
+        let users = disks::consumers(cx, claim)
+            .into_iter()
+            .filter(|user| !pods::has_stopped(user));
+        let holder = users.min_by_key(|user| {
+            (
+                pods::phase(user) == PodPhase::Pending,
+                user.meta.creation_timestamp,
+            )
+        })?;
+        (![Name::EMPTY, pods::node_name(holder)].contains(&pods::node_name(pod))).then_some(holder)
+    })
 }
 
 /// The longest wait among the pod's [`assumed_disks`].

@@ -3,7 +3,6 @@
 //! `shouldDelete` in sig-storage-lib-external-provisioner).
 
 use super::attachments::ATTACHER_FINALIZER;
-use super::disks::zone_selector;
 use super::volume_matching::{self, DEFAULT_CLASS_ANNOTATION, NO_PROVISIONER, STORAGE_CLASS};
 use super::volume_phases;
 use super::volumes::{VOLUME_FINALIZER, claim_keys};
@@ -46,7 +45,12 @@ pub(crate) const BINDER: Reconciler = Reconciler {
         ),
         (
             STORAGE_CLASS,
-            &["provisioner", "reclaimPolicy", "volumeBindingMode"],
+            &[
+                "allowedTopologies",
+                "provisioner",
+                "reclaimPolicy",
+                "volumeBindingMode",
+            ],
         ),
         volume_matching::READS[0],
         volume_matching::READS[1],
@@ -134,10 +138,9 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             .then(|| volume_phases::bind_deleted_claim(cx, key))?;
     };
     volume_phases::update_claim(cx, claim, &volumes)?;
-    if cx.config.has_zonal_volumes()
-        && let Some(volume) = disks::volume_of(cx, claim).filter(|volume| cx.get(volume.key()).is_some())
+    if let Some(volume) = disks::volume_of(cx, claim).filter(|volume| cx.get(volume.key()).is_some())
         && disks::node_affinity(&cx.fields(volume)).is_null()
-        && let Some(selector) = zone_selector(cx, claim, Some(volume))
+        && let Some(selector) = disks::first_pod_selector(cx, claim, Some(volume))
     {
         cx.update_fields(
             None,

@@ -1,7 +1,8 @@
 //! Which volume a claim has, and which nodes can reach it.
 
-use super::{attachments, binder, volumes};
-use crate::controllers::reconcile::{ReconcileContext, kinds::*, pods};
+use super::provisioners::{Reach, reach_of};
+use super::{attachments, binder, volume_matching, volumes};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, pods};
 use crate::model::ControllerId;
 use crate::object::{Name, Object};
 use alloc::vec::Vec;
@@ -19,10 +20,57 @@ pub(crate) fn node_affinity(volume: &Value) -> &Value {
     &volume["spec"]["nodeAffinity"]["required"]
 }
 
-/// Whether the claim's volume is like a cloud disk: it is provisioned, and only one node can attach it.
-pub(crate) fn is_disk(cx: &mut ReconcileContext<'_>, claim: &Object, volume: Option<&Object>) -> bool {
-    volume.is_none_or(|volume| is_provisioned(cx, volume))
-        && !attachments::allows_multi_attach(&cx.fields(claim)["spec"])
+/// The nodes that can use the claim's volume. A ReadWriteOnce volume of an unknown provisioner is assumed to be a zonal
+/// disk.
+pub(crate) fn reach(cx: &mut ReconcileContext<'_>, claim: &Object, volume: Option<&Object>) -> Reach {
+    let fields = cx.fields(claim);
+    if attachments::allows_multi_attach(&fields["spec"]) {
+        return Reach::Shared;
+    }
+    let is_provisioned = volume.is_none_or(|volume| is_provisioned(cx, volume));
+    let class = volume_matching::storage_class_of(cx, &fields["spec"]).filter(|_| is_provisioned);
+    let class = class.map(|class| cx.fields(class)).unwrap_or_default();
+    let volume = volume.map(|volume| cx.fields(volume)).unwrap_or_default();
+    let provisioner = class["provisioner"]
+        .as_str()
+        .or(volume["spec"]["csi"]["driver"].as_str());
+    let is_disk = is_provisioned && volume["spec"]["nfs"].is_null();
+    reach_of(provisioner.unwrap_or_default(), &class).unwrap_or(if is_disk {
+        Reach::Zone
+    } else {
+        Reach::Shared
+    })
+}
+
+/// The node selector for the `allowedTopologies` of the claim's class, unless that has not provisioned the volume.
+pub(crate) fn allowed_topologies(
+    cx: &mut ReconcileContext<'_>,
+    claim: &Object,
+    volume: Option<&Object>,
+) -> Option<Value> {
+    let fields = cx.fields(claim);
+    let class = volume_matching::storage_class_of(cx, &fields["spec"]).map(|class| cx.fields(class))?;
+    let terms = json_array(&class["allowedTopologies"]).iter().map(|term| {
+        let requirements = json_array(&term["matchLabelExpressions"]).iter().map(|requirement| {
+            json!({ "key": node_label(json_str(&requirement["key"])), "operator": "In", "values": requirement["values"] })
+        });
+        json!({ "matchExpressions": Value::from_iter(requirements) })
+    });
+    let terms = Vec::from_iter(terms);
+    (!terms.is_empty()
+        && volume.is_none_or(|volume| !cx.is_from_snapshot(volume) && is_provisioned(cx, volume)))
+    .then(|| json!({ "nodeSelectorTerms": terms }))
+}
+
+/// The label of a Node that has the value of this topology key. A driver's own key for the zone, such as
+/// `topology.gke.io/zone`, is on the Nodes only while that driver runs there.
+pub fn node_label(topology_key: &str) -> &str {
+    let is_zone = topology_key.starts_with("topology.") || topology_key.starts_with("failure-domain.");
+    if is_zone && topology_key.ends_with("/zone") {
+        "topology.kubernetes.io/zone"
+    } else {
+        topology_key
+    }
 }
 
 /// A real provisioner marks its volumes. One that is drawn, or provisioned in the simulation, refers to no storage.
@@ -57,17 +105,21 @@ pub(crate) fn consumers<'a>(cx: &mut ReconcileContext<'a>, claim: &Object) -> Ve
         .collect()
 }
 
-/// For a zonal volume, the node selector for the zone of the claim's first pod.
-pub(crate) fn zone_selector(
+/// The node selector for the zone or the node of the claim's first pod, if its volume stays there.
+pub(crate) fn first_pod_selector(
     cx: &mut ReconcileContext<'_>,
     claim: &Object,
     volume: Option<&Object>,
 ) -> Option<Value> {
-    let is_labelled = volume.is_some_and(|volume| topology_labels(volume).next().is_some());
-    let first = *(cx.config.has_zonal_volumes() && !is_labelled && is_disk(cx, claim, volume))
-        .then(|| consumers(cx, claim))?
-        .first()?;
-    let key = cx.text(Name::ZONE_LABEL);
+    if volume.is_some_and(|volume| topology_labels(volume).next().is_some()) {
+        return None;
+    }
+    let first = *consumers(cx, claim).first()?;
+    let key = match reach(cx, claim, volume) {
+        Reach::Node => "kubernetes.io/hostname",
+        Reach::Zone if cx.config.has_zonal_volumes() => cx.text(Name::ZONE_LABEL),
+        Reach::Zone | Reach::Region | Reach::Shared => return None,
+    };
     let requirement =
         json!({ "key": key, "operator": "In", "values": [cx.label(pods::node_of(cx, first)?, key)?] });
     Some(json!({ "nodeSelectorTerms": [{ "matchExpressions": [requirement] }] }))

@@ -105,9 +105,7 @@ pub(crate) fn replacing_claim_template(set_spec: &Value, volume: &Value) -> Opti
 pub(crate) fn mounted_names(cx: &ReconcileContext<'_>, pod: &Object) -> Option<Vec<Value>> {
     cx.stored_manifest(pod)
         .filter(|manifest| manifest.is_whole && cx.is_whole(pod) && cx.is_kind(pod.kind, POD))?;
-    // The longest chain is a pod, its ReplicaSet and its Deployment.
-    let mut chain = core::iter::successors(Some(pod), |object| cx.controller(object)).take(3);
-    if chain.any(|object| cx.cluster.contents.is_drawn(object.meta.uid)) {
+    if cx.is_drawn(pod) {
         return None;
     }
     let spec = &cx.manifest(pod)["spec"];

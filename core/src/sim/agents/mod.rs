@@ -6,4 +6,4 @@
 mod interface;
 mod timers;
 
-pub(crate) use timers::{Agents, Awaited, StartConstraints};
+pub(crate) use timers::{Agents, Awaited};

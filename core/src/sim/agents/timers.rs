@@ -1,11 +1,10 @@
 use crate::Map;
-use crate::controllers::interface::SendRequest;
-use crate::controllers::{crd_cleanup, finalizer_controller};
-use crate::kubelet::pod_start::StartOutcome;
+use crate::controllers::crd_cleanup;
+use crate::controllers::reconcile::pods;
 use crate::kubelet::{pod_start, pod_stop};
 use crate::model::{Agent, Change, Cluster, Config, ControllerId, Digester, WatchEvent};
-use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, Time};
-use crate::scheduler::{PLACEHOLDER_NODE, Scheduler};
+use crate::object::{Duration, Facts, KindId, Name, Names, Object, ObjectKey, Time};
+use crate::scheduler::Scheduler;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use tiny_sort::stable::sort_by_key;
@@ -21,16 +20,6 @@ pub(crate) enum Awaited {
     Pods,
     /// The return of this node's kubelet.
     Node(Name),
-}
-
-/// What other pods and volumes mean for the start of a pod.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct StartConstraints {
-    /// The node that the scheduler's scores have chosen. It is `None` if the cluster has no Nodes.
-    pub(crate) node: Option<Name>,
-    pub(crate) awaits_volume: bool,
-    /// When the pod starts, if it is only bound now.
-    pub(crate) delayed_start: Option<Time>,
 }
 
 /// The timers of all [`Agent`]s: simplified actors, such as a kubelet, that run when their timer fires. Each agent has
@@ -93,20 +82,17 @@ impl Agents {
             && cluster.kinds.get(object.kind).graceful
             && pod_start::needs_start(object)
             && !(is_initial && config.is_snapshot())
-            && (event.change == Change::Added || !self.is_suspended(Agent::PodStart(object.key())))
         {
-            self.set_timer(
-                Agent::PodStart(object.key()),
-                arrival_time + delay,
-                object.meta.uid,
-            );
+            // Without Nodes there is nothing to choose, so a pod is bound when it starts.
+            let has_choice = self.scheduler.node_count() > 0 && !config.binds_at_start;
+            self.plan_start(event, arrival_time, delay, has_choice);
         }
         if !object.meta.is_deleting() {
             return;
         }
         if config.runs(ControllerId::Kubelet)
             && cluster.kinds.get(object.kind).graceful
-            && let Some(due) = pod_stop::stop_time(object, config, arrival_time, is_initial)
+            && let Some(due) = pod_stop::stop_time(cluster, object, config, arrival_time, is_initial)
         {
             self.set_timer(Agent::Kubelet(object.key()), due, object.meta.uid);
         }
@@ -128,6 +114,28 @@ impl Agents {
         }
     }
 
+    /// The start delay counts from a pod's creation, so a pod that is bound within it starts on time.
+    fn plan_start(&mut self, event: &WatchEvent, arrival_time: Time, delay: Duration, has_choice: bool) {
+        let (key, uid) = (event.object.key(), event.object.meta.uid);
+        let is_new = event.change == Change::Added;
+        let is_bound = pods::node_name(&event.object) != Name::EMPTY;
+        let is_idle = |agents: &Self, agent| agents.due(agent).is_none() && !agents.is_suspended(agent);
+        if !is_bound && has_choice && (is_new || is_idle(self, Agent::Scheduler(key))) {
+            self.set_timer(Agent::Scheduler(key), arrival_time, uid);
+        }
+        let is_awaited = |agents: &Self| {
+            !is_idle(agents, Agent::PodStart(key)) || !is_bound && !is_idle(agents, Agent::Scheduler(key))
+        };
+        if is_new || !is_awaited(self) {
+            self.set_timer(Agent::PodStart(key), arrival_time + delay, uid);
+        }
+    }
+
+    /// When the agent's timer fires.
+    pub(crate) fn due(&self, agent: Agent) -> Option<Time> {
+        self.timers.get(&agent).map(|timer| timer.0)
+    }
+
     pub(crate) fn is_suspended(&self, agent: Agent) -> bool {
         self.suspended
             .values()
@@ -138,7 +146,7 @@ impl Agents {
     /// Drops the suspended start of an earlier pod with this key, which would replace a new pod's timer when it resumes.
     pub(crate) fn forget_suspended_start(&mut self, pod: ObjectKey) {
         for agents in self.suspended.values_mut() {
-            agents.retain(|&(agent, _)| agent != Agent::PodStart(pod));
+            agents.retain(|&(agent, _)| agent != Agent::PodStart(pod) && agent != Agent::Scheduler(pod));
         }
     }
 
@@ -154,12 +162,16 @@ impl Agents {
         self.timers.insert(agent, (due, self.sequence, uid));
     }
 
+    /// Removes the agent's timer, and returns the UID of the object that it acts on.
+    pub(crate) fn take_timer(&mut self, agent: Agent) -> Option<Name> {
+        let (due, sequence, uid) = self.timers.swap_remove(&agent)?;
+        self.queue.remove(&(due, sequence));
+        Some(uid)
+    }
+
     /// Suspends an agent until [`resume`](Self::resume) is called for `awaited`.
-    pub(crate) fn suspend(&mut self, agent: Agent, awaited: Awaited) {
-        if let Some((due, sequence, uid)) = self.timers.swap_remove(&agent) {
-            self.queue.remove(&(due, sequence));
-            self.suspended.entry(awaited).or_default().push((agent, uid));
-        }
+    pub(crate) fn suspend(&mut self, agent: Agent, uid: Name, awaited: Awaited) {
+        self.suspended.entry(awaited).or_default().push((agent, uid));
     }
 
     /// Makes the agents that were suspended for `awaited` due at `now`.
@@ -169,11 +181,12 @@ impl Agents {
         }
     }
 
-    /// Retries the start of the pods that have a node but are not ready.
+    /// Retries the pods that wait for room on a node, or for their kubelet.
     pub(crate) fn resume_bound_pods(&mut self, names: &Names, now: Time) {
         for awaited in self.awaited(names) {
             let mut agents = self.suspended[&awaited].iter();
-            if awaited != Awaited::Schedulable && agents.all(|(agent, _)| matches!(agent, Agent::PodStart(_)))
+            if awaited != Awaited::Schedulable
+                && agents.all(|(agent, _)| matches!(agent, Agent::Scheduler(_) | Agent::PodStart(_)))
             {
                 self.resume(awaited, now);
             }
@@ -218,45 +231,6 @@ impl Agents {
         self.queue.iter().map(|(&(due, _), &agent)| (due, agent))
     }
 
-    /// Runs `agent` and returns `true`, or returns `false` if the agent has no timer. `is_unresponsive` reports whether a
-    /// node's kubelet is down.
-    pub(crate) fn wake(
-        &mut self,
-        cluster: &Cluster,
-        agent: Agent,
-        now: Time,
-        is_unresponsive: &dyn Fn(Name) -> bool,
-        constraints: StartConstraints,
-        send: SendRequest<'_>,
-    ) -> bool {
-        let Some((due, sequence, uid)) = self.timers.swap_remove(&agent) else {
-            return false;
-        };
-        self.queue.remove(&(due, sequence));
-        match agent {
-            Agent::Kubelet(key) => pod_stop::confirm_deletion(cluster, key, uid, send),
-            Agent::Finalizer { key, finalizer } => {
-                finalizer_controller::remove_finalizer(cluster, key, uid, finalizer, send)
-            }
-            Agent::CrdCleanup(key) => crd_cleanup::clean_up_crd(cluster, key, send),
-            Agent::PodStart(key) => {
-                let node = constraints.node.or(cluster.names.find(PLACEHOLDER_NODE));
-                let awaited = match pod_start::start(cluster, key, uid, node, is_unresponsive, now, send) {
-                    StartOutcome::Done => return true,
-                    StartOutcome::Unschedulable => Awaited::Schedulable,
-                    StartOutcome::NodeDown(_) if let Some(time) = constraints.delayed_start => {
-                        self.set_timer(agent, time, uid);
-                        return true;
-                    }
-                    StartOutcome::NodeDown(_) if constraints.awaits_volume => Awaited::Release,
-                    StartOutcome::NodeDown(node) => Awaited::Node(node),
-                };
-                self.suspended.entry(awaited).or_default().push((agent, uid));
-            }
-        }
-        true
-    }
-
     /// Adds the timers to the digest (hash) of the simulation's state.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         // Suspended agents are reflected in the state of their pods, so only their number is added.
@@ -273,6 +247,8 @@ impl Agents {
                 Agent::Finalizer { key, finalizer } => (2, key, *finalizer),
                 Agent::CrdCleanup(key) => (3, key, Name::EMPTY),
                 Agent::PodStart(key) => (4, key, Name::EMPTY),
+                Agent::Scheduler(key) => (5, key, Name::EMPTY),
+                Agent::QuotaResync(key) => (6, key, Name::EMPTY),
             };
             digester.number(tag);
             digester.number(u64::from(key.kind.0));

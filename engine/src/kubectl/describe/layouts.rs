@@ -27,9 +27,9 @@ pub(super) const TEMPLATE: &str = "\
 .spec.template Pod Template:
 .spec.template.metadata   Labels:\t{.labels labels};  Annotations:\t{.annotations annotations}
 .spec.template.spec.initContainers[0].image   Init Containers:
-.spec.template.spec.initContainers[?(@.image)]    {.name}:;    Image:\t{.image};    Environment:{.env variables}
+.spec.template.spec.initContainers[?(@.image)]    {.name}:;    Image:\t{.image};{@ container};    Environment:{.env variables}
 .spec.template.spec.containers[0].image   Containers:
-.spec.template.spec.containers[?(@.image)]    {.name}:;    Image:\t{.image};    Environment:{.env variables}
+.spec.template.spec.containers[?(@.image)]    {.name}:;    Image:\t{.image};{@ container};    Environment:{.env variables}
 .spec.template.spec   Node-Selectors:\t{.nodeSelector labels};  Tolerations:\t{.tolerations[*] toleration}";
 
 const WORKLOAD_CONDITIONS: &str = "\
@@ -43,19 +43,24 @@ Events:\t{.noEvents}
 
 const POD_NODE: &str = "\
 Priority:\t{.spec.priority}
+Service Account:\t{.spec.serviceAccountName}
 Node:\t{.node|<none>}";
 
 const POD_STATUS: &str = "\
 Termination Grace Period:\t{.gracePeriod}s
-Reason:\t{.status.reason}";
+Reason:\t{.status.reason}
+IP:\t{.status.podIP}";
 
 const POD_SPEC: &str = "\
+.spec.initContainers[0].image Init Containers:
+.spec.initContainers[?(@.image)]   {.name}:;    Image:\t{.image};{@ container};    Environment:{.env variables}
 .spec.containers[0].image Containers:
-.spec.containers[?(@.image)]   {.name}:;    Image:\t{.image};    Environment:{.env variables}
+.spec.containers[?(@.image)]   {.name}:;    Image:\t{.image};{@ container};    Environment:{.env variables}
 .status.conditions Conditions:;  Type\tStatus
 .status.conditions[*]   {.type} \t{.status}
 .volumes[0] Volumes:
 .volumes[*]   {.name}:;    Type:\t{.type};    ClaimName:\t{.persistentVolumeClaim.claimName}
+QoS Class:\t{.status.qosClass}
 Node-Selectors:\t{.spec.nodeSelector labels}
 Tolerations:\t{.spec.tolerations[*] toleration}";
 
@@ -106,9 +111,29 @@ Start Time:\t{.status.startTime date}
 Pods Statuses:\t{.active} Active ({.ready} Ready) / {.status.succeeded|0} Succeeded / {.status.failed|0} Failed";
 
 const CRON_JOB: &str = "\
+Schedule:\t{.spec.schedule}
 Concurrency Policy:\t{.spec.concurrencyPolicy}
+Suspend:\t{.spec.suspend capital}
 Successful Job History Limit:\t{.spec.successfulJobsHistoryLimit}
-Failed Job History Limit:\t{.spec.failedJobsHistoryLimit}";
+Failed Job History Limit:\t{.spec.failedJobsHistoryLimit}
+Starting Deadline Seconds:\t{.spec.startingDeadlineSeconds}s
+Last Schedule Time:\t{.status.lastScheduleTime date}
+Active Jobs:\t{.status.active[*].name}";
+
+const AUTOSCALER: &str = "\
+.spec.scaleTargetRef Reference:\t{.kind}/{.name}
+Min replicas:\t{.spec.minReplicas}
+Max replicas:\t{.spec.maxReplicas}
+{.spec.scaleTargetRef.kind} pods:\t{.status.currentReplicas|0} current / {.status.desiredReplicas} desired";
+
+const QUOTA: &str = "\
+.rows[0] Resource\tUsed\tHard;--------\t----\t----
+.rows[*] {.resource}\t{.used|<unknown>}\t{.hard}";
+
+const LIMIT_RANGE: &str = "\
+.rows[0] Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio
+.rows[0] ----\t--------\t---\t---\t---------------\t-------------\t-----------------------
+.rows[*] {.type}\t{.resource}\t{.min|-}\t{.max|-}\t{.defaultRequest|-}\t{.default|-}\t{.maxLimitRequestRatio|-}";
 
 const CLASS_NAME: &str = "StorageClass:\t{.spec.storageClassName}";
 const FINALIZERS: &str = "Finalizers:\t{.metadata.finalizers list|[]}";
@@ -160,9 +185,12 @@ pub(super) fn of(kind: &str) -> Option<&'static [&'static str]> {
         "PodDisruptionBudget" => &[NAME, BUDGET, EVENTS],
         "Service" => &[NAME, LABELS, "Selector:\t{.spec.selector pairs|<none>}\nType:\t{.spec.type}", EVENTS],
         "ConfigMap" => &[NAME, LABELS, ".data ;Data;====;{@ entries}", EVENTS],
-        "Endpoints" | "HorizontalPodAutoscaler" | "ServiceAccount" => &[NAME, LABELS, EVENTS],
+        "HorizontalPodAutoscaler" => &[NAME, LABELS, CREATED, AUTOSCALER, EVENTS],
+        "LimitRange" => &[NAME, LIMIT_RANGE],
+        "ResourceQuota" => &[NAME, QUOTA],
+        "Endpoints" | "ServiceAccount" => &[NAME, LABELS, EVENTS],
         "EndpointSlice" | "NetworkPolicy" | "Secret" => &[NAME, LABELS],
-        "LimitRange" | "PriorityClass" | "ResourceQuota" | "VolumeAttributesClass" => &[NAME],
+        "PriorityClass" | "VolumeAttributesClass" => &[NAME],
         "CertificateSigningRequest" | "ClusterRole" | "ClusterRoleBinding" | "CSINode" | "Ingress" | "IngressClass"
         | "IPAddress" | "Role" | "RoleBinding" | "ServiceCIDR" => &["Name:\t{.metadata.name}", LABELS],
         _ => return None,

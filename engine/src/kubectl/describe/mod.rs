@@ -1,5 +1,6 @@
 //! `kubectl describe`.
 
+mod container;
 mod layouts;
 mod related;
 mod text;

@@ -50,7 +50,30 @@ pub(super) fn add(client: &Client<'_>, object: &Object, events: &[Value], docume
     }
     let name = client.text(object.meta.name);
     match (client.group_kind(object.kind), &object.facts) {
+        (("", "ResourceQuota"), _) => {
+            document["rows"] = rows_by_resource(&document["status"], &["hard", "used"]).into()
+        }
+        (("", "LimitRange"), _) => {
+            let fields = ["min", "max", "default", "defaultRequest", "maxLimitRequestRatio"];
+            let limits = array_items(&document["spec"]["limits"]).iter();
+            document["rows"] = limits
+                .flat_map(|limit| rows_by_resource(limit, &fields))
+                .collect();
+        }
         (POD, _) => {
+            for list in ["initContainer", "container"] {
+                for (index, status) in array_items(&document["status"][format!("{list}Statuses")])
+                    .to_vec()
+                    .into_iter()
+                    .enumerate()
+                {
+                    if let Some(Value::Object(container)) =
+                        document.pointer_mut(&format!("/spec/{list}s/{index}"))
+                    {
+                        container.insert("status".into(), status);
+                    }
+                }
+            }
             document["node"] = document["spec"]["nodeName"]
                 .as_str()
                 .map(|node| format!("{node}/"))
@@ -108,6 +131,19 @@ pub(super) fn add(client: &Client<'_>, object: &Object, events: &[Value], docume
         }
     }
     omit_empty(document);
+}
+
+/// One row for each resource in these mappings of `holder`.
+fn rows_by_resource(holder: &Value, fields: &[&str]) -> Vec<Value> {
+    let mut rows = std::collections::BTreeMap::new();
+    for &field in fields {
+        for (resource, amount) in holder[field].as_object().into_iter().flatten() {
+            rows.entry(resource)
+                .or_insert_with(|| json!({ "type": holder["type"], "resource": resource }))[field] =
+                amount.clone();
+        }
+    }
+    rows.into_values().collect()
 }
 
 /// A volume with the description of its type, if the simulation keeps that type.

@@ -64,6 +64,8 @@ pub(super) fn format_value(client: &Client<'_>, value: &Value, format: &str) -> 
             lines.retain(|line| !line.starts_with(crate::kubectl::apply::LAST_APPLIED));
             lines.join("\n\t")
         }
+        "capital" => field_label(&plain_text(value)),
+        "container" => super::container::lines(value).join("\n"),
         "date" => date(value)?,
         "entries" => pairs(value, ":\n----\n").join("\n\n"),
         "interval" => interval(client, value),

@@ -328,7 +328,11 @@ impl<'s, 'a> Execution<'s, 'a> {
             lang,
         );
 
-        let (start, has_changed) = (client.context.world.now(), !outcome.actions.is_empty());
+        let later_actions = take(&mut client.later_actions);
+        let (start, has_changed) = (
+            client.context.world.now(),
+            !outcome.actions.is_empty() || !later_actions.is_empty(),
+        );
         let (mut end, watch) = (start + client.waited, client.watch.take());
         if let Some(mut watch) = watch {
             watch.command = stages.last().map(|words| words.join(" ")).unwrap_or_default();
@@ -349,12 +353,23 @@ impl<'s, 'a> Execution<'s, 'a> {
         if has_changed {
             if let ([words], None, Venue::Workbench) = (&stages[..], &self.last_input.0, venue)
                 && !self.shell.has_failed
+                && later_actions.is_empty()
             {
                 let (words, requests) = (words.clone(), outcome.actions.clone());
                 self.commands.push(TypedCommand { words, requests });
             }
             self.rehearsal.add_requests(outcome.actions);
             self.has_followed_watch = false;
+        }
+        if !later_actions.is_empty() {
+            let stop = || Interruption::Stop(tr!(lang, shell_too_many_steps).into());
+            self.rehearsal.advance_to(end).ok_or_else(stop)?;
+            self.rehearsal.add_requests(later_actions);
+            self.pause = Some(Pause {
+                start: end,
+                end,
+                has_changed,
+            });
         }
         Ok(())
     }

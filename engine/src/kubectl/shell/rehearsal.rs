@@ -185,11 +185,10 @@ impl<'a> Rehearsal<'a> {
         loop {
             let world = self.world.as_deref().unwrap_or(self.context.world);
             // As in a run in which an action is ahead, idle nodes keep sending heartbeats.
-            let has_idle_timers = world.nodes().is_some() || world.cluster().discovery_failure.is_some();
             let idle_step = || {
                 world
                     .next_due()
-                    .filter(|&due| has_idle_timers && due <= time)
+                    .filter(|&due| world.has_idle_timers() && due <= time)
                     .map(|_| Action::Advance)
             };
             let Some(action) = self.stepper.next(world, time).or_else(idle_step) else {

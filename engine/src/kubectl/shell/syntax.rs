@@ -241,17 +241,17 @@ impl<'a> Parser<'a> {
                 _ if let Some(word) = output_word(line)
                     .filter(|_| self.mode != Mode::Substitution && !self.block.statements.is_empty()) =>
                 {
-                    // Without prompts, output is certain only at the end of a block.
-                    let rest = &self.lines[self.next - 1..];
-                    if word.starts_with(['.', '/', '~'])
-                        || line.contains("kubectl")
-                        || rest.iter().any(is_command)
-                    {
+                    if word.starts_with(['.', '/', '~']) || line.contains("kubectl") {
                         self.line = self.next;
                         return Err(Refusal::Output(word.into()));
                     }
-                    self.block.skipped_lines = rest.iter().filter(|line| !is_blank(line)).count();
-                    break;
+                    // Without prompts, output lasts until the next command.
+                    let output = self.lines[self.next..]
+                        .iter()
+                        .take_while(|line| !is_command(line));
+                    let is_text = |line: &&&str| !is_blank(line) && !prompts::is_fence(line);
+                    self.block.skipped_lines += 1 + output.clone().filter(is_text).count();
+                    self.next += output.count();
                 }
                 _ => self.read_list(line)?,
             }

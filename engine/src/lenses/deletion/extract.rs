@@ -227,6 +227,7 @@ fn deletion_cause(step: &RecordedStep<'_>, object: &Object, actor: Actor, rule: 
         ("CTL-25", _) => "inventory",
         ("CTL-29", _) => "ttl",
         ("CTL-30", _) => "jobHistory",
+        ("CTL-58", _) => "nextJob",
         ("CTL-32", _) => "detached",
         (_, Actor::Client) => "user",
         (_, Actor::GarbageCollector) => "collector",
@@ -239,7 +240,9 @@ fn deletion_cause(step: &RecordedStep<'_>, object: &Object, actor: Actor, rule: 
             "history"
         }
         (_, Actor::Kubelet) => "kubelet",
-        (_, Actor::FinalizerController | Actor::Reconciler(_) | Actor::NodeLifecycle) => "synced",
+        (_, Actor::FinalizerController | Actor::Reconciler(_) | Actor::NodeLifecycle | Actor::Scheduler) => {
+            "synced"
+        }
     }
 }
 

@@ -51,7 +51,10 @@ pub(super) fn status_event(world: &World, effect: &Effect) -> Option<Event> {
                 && let Verb::Create(create) = &call.request.verb =>
         {
             let message = world.cluster().names.text(call.response.as_status()?.message);
-            let owner = controller_of(&create.object).filter(|_| message.contains("exceeded quota"))?;
+            let is_refused = matches!(create.object.facts, Facts::Pod(_))
+                && message.contains(" is forbidden: ")
+                && !message.contains("being terminated");
+            let owner = controller_of(&create.object).filter(|_| is_refused)?;
             (
                 "FailedCreate",
                 Identity::of_reference(owner, call.request.target.namespace),

@@ -1,8 +1,9 @@
 //! The limit on the number of Pods in a namespace.
 
-use kubeloupe_core::object::{Name, Object};
+use kubeloupe_core::controllers::internal::kinds::POD;
+use kubeloupe_core::controllers::internal::milli_value;
+use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
-use serde_json::Value;
 
 /// The lowest limit that the fault `quota` or a ResourceQuota sets.
 pub(super) fn pod_quota(world: &World, namespace: Name) -> Option<u32> {
@@ -19,15 +20,22 @@ pub(super) fn pod_quota(world: &World, namespace: Name) -> Option<u32> {
 pub(super) fn used_up_quota(world: &World, key: Name) -> Option<u32> {
     let names = &world.cluster().names;
     let namespace = names.find(names.text(key).split_once('/')?.0)?;
-    pod_quota(world, namespace).filter(|&limit| world.quota_usage(namespace, "pods") >= Some(limit as usize))
+    let pods = world
+        .cluster()
+        .kind_named(POD)
+        .into_iter()
+        .flat_map(|kind| world.api().of_kind(kind));
+    let is_charged = |pod: &Object| matches!(&pod.facts, Facts::Pod(facts) if !facts.phase.is_finished());
+    let used = pods.filter(|pod| pod.meta.namespace == namespace && is_charged(pod));
+    let limit = pod_quota(world, namespace)?;
+    (used.count() >= limit as usize).then_some(limit)
 }
 
 /// `None` for a quota with scopes, which is not enforced.
 fn written_limit(world: &World, quota: &Object) -> Option<u32> {
-    let hard = world.enforced_limits(quota)?;
-    let limits = ["pods", "count/pods"].map(|resource| match &hard[resource] {
-        Value::String(text) => text.parse().ok(),
-        number => number.as_u64()?.try_into().ok(),
-    });
-    limits.into_iter().flatten().min()
+    let entries = world.quota_status(quota)?.into_iter();
+    let limits = entries.filter(|entry| ["pods", "count/pods"].contains(&entry.0.as_str()));
+    limits
+        .filter_map(|entry| u32::try_from(milli_value(&entry.1)? / 1_000).ok())
+        .min()
 }

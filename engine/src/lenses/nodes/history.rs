@@ -40,8 +40,6 @@ pub struct NodeHistory {
     /// its Lease, this is the first skipped renewal.
     pub(super) skipped_renewals: Vec<Option<Time>>,
     pub(super) renew_interval: Duration,
-    /// How long a new Pod takes to become ready.
-    pub(super) pod_start: Duration,
     /// Empty if the cluster is too large to sample its Pods individually.
     pub pods: Vec<PodHistory>,
     pub evictions: TimeSeries<EvictionSample>,

@@ -1,12 +1,11 @@
 //! Records the state of each Pod over time, in clusters that are small enough to draw their Pods.
 
 use super::NodeHistory;
-use super::evictions::SMALL_CLUSTER;
-use super::history::{Moment, PodHistory, PodSample, TimeSeries};
+use super::history::{PodHistory, PodSample, TimeSeries};
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::node_lifecycle::PodId;
 use kubeloupe_core::controllers::workloads::ready_since;
-use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
+use kubeloupe_core::object::{Facts, Name, Object, PodPhase, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::survival::Survival;
 
@@ -17,8 +16,6 @@ pub(super) struct PodTracker {
     /// For each node, the index of the Pod that last occupied each slot in the node's box.
     slots: Vec<Vec<usize>>,
     max_pods: usize,
-    /// The indexes of the Pods that no node could take when they were created. Only a small cluster is checked.
-    rejected: Vec<usize>,
 }
 
 impl PodTracker {
@@ -27,7 +24,6 @@ impl PodTracker {
             indexes: Map::default(),
             slots: vec![Vec::new(); node_count],
             max_pods,
-            rejected: Vec::new(),
         }
     }
 
@@ -40,7 +36,7 @@ impl PodTracker {
         &mut self,
         world: &World,
         history: &mut NodeHistory,
-        Moment { position, time }: Moment,
+        position: usize,
     ) -> Option<bool> {
         let (controllers, is_first_sample) = (world.nodes()?, history.moments.is_empty());
         let timers = controllers
@@ -51,13 +47,6 @@ impl PodTracker {
         let timers: Map<PodId, (Time, Time)> = timers
             .filter_map(|timer| Some((timer.pod, timer.waiting?)))
             .collect();
-        // A Pod that was created since this position, and is bound now, did not have to wait for a node.
-
-        let earlier = history
-            .moments
-            .iter()
-            .rfind(|moment| moment.time + history.pod_start + Duration::from_secs(1) < time);
-        let startup_position = earlier.map_or(0, |moment| moment.position + 1);
         let pods = &mut history.pods;
         let mut samples = vec![PodSample::Removed; pods.len()];
         for pod in world.api().of_kind(controllers.kinds().pod) {
@@ -68,10 +57,6 @@ impl PodTracker {
             } else if index == pods.len() {
                 pods.push(new_pod_history(world, &history.survival, pod, !is_first_sample));
                 samples.push(PodSample::Removed);
-                let is_checked = facts.node == Name::EMPTY && self.slots.len() <= SMALL_CLUSTER.0;
-                if is_checked && !world.filter_failures(&[pod]).concat().iter().any(Vec::is_empty) {
-                    self.rejected.push(index);
-                }
             }
             samples[index] = match timers.get(&PodId::of(pod)) {
                 _ if pod.meta.is_deleting() => PodSample::Terminating,
@@ -88,10 +73,7 @@ impl PodTracker {
             if pods[index].node_and_slot.is_none()
                 && let Some(node) = history.roster.node_index(facts.node)
             {
-                let created_at = pods[index].samples.iter().next().map(|sample| sample.0);
-                pods[index].placed_at = created_at
-                    .filter(|&created| created >= startup_position && !self.rejected.contains(&index))
-                    .unwrap_or(position);
+                pods[index].placed_at = position;
                 pods[index].node_and_slot = Some((node, self.assign_slot(node, index, pods)));
             }
         }

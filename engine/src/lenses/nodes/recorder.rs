@@ -155,7 +155,6 @@ impl NodeRecorder {
                 lease_renewals: vec![Default::default(); lease_count],
                 skipped_renewals: vec![None; lease_count],
                 renew_interval: config.nodes.renew_interval,
-                pod_start: config.latency.pod_start.unwrap_or_default(),
                 pods: Vec::new(),
                 evictions: TimeSeries::default(),
                 eviction_outcome: None,
@@ -226,7 +225,7 @@ impl NodeRecorder {
             changed_layers |= layer::PODS * u8::from(is_changed && !survival.disruptions.is_empty());
         }
         if let Some(pods) = self.pods.as_mut().filter(|_| dirty.pods) {
-            match pods.sample(world, &mut self.history, self.moment) {
+            match pods.sample(world, &mut self.history, self.moment.position) {
                 Some(is_changed) => changed_layers |= layer::PODS * u8::from(is_changed),
                 None => (self.pods, self.history.pods) = (None, Vec::new()),
             }

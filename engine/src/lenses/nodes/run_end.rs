@@ -40,7 +40,9 @@ fn awaits_pod(world: &World, survival: &Survival) -> bool {
     let last_eviction = survival.waits.last().map(|&(_, time, _)| time);
     let waited = world.now() - last_disruption.max(last_eviction).unwrap_or_default();
     let limit = |cause: &Cause| match cause {
-        Cause::NotCreated | Cause::Starting | Cause::Noticing => MAX_WAIT_FOR_START,
+        Cause::NotCreated | Cause::Starting | Cause::Noticing | Cause::Pending("refused-quota", _) => {
+            MAX_WAIT_FOR_START
+        }
         _ => MAX_WAIT,
     };
     let mut states = survival

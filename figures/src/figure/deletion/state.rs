@@ -91,6 +91,8 @@ pub(super) struct ObjectState {
     pub waits_for_dependents: bool,
     /// Whether it is a claim that is not bound yet.
     pub is_pending_claim: bool,
+    /// Whether it is a Pod without a node.
+    pub is_unbound: bool,
     /// Whether it is a Node that sends no heartbeats.
     pub is_silent: bool,
     pub rows: Vec<Row>,
@@ -265,11 +267,11 @@ impl ObjectState {
             self.rows
                 .extend(workload_status(world, object).map(|status| Row::Condition(status.into())));
         }
-        // Its box already stands in the node that the Pod gets later.
+        self.is_unbound = matches!(&object.facts, Facts::Pod(pod) if pod.node == Name::EMPTY);
         let waited = meta.creation_timestamp.map(|created| world.now() - created);
         let is_overdue =
             |start: Duration| waited.is_some_and(|waited| waited.0 - start.0 > Duration::from_secs(1).0);
-        if matches!(&object.facts, Facts::Pod(pod) if pod.node == Name::EMPTY)
+        if self.is_unbound
             && self.pod == Some(PodSymbol::Pending)
             && self.rows.is_empty()
             && world.config().latency.pod_start.is_some_and(is_overdue)

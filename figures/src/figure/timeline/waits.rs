@@ -1,4 +1,4 @@
-//! Draws what stands above the lanes of the workloads: the marks of failures, and the lane of the three waits.
+//! Draws what stands above the lanes of the workloads: the marks of failures, and the lane of the waits.
 
 use super::draw::Canvas;
 use super::workloads::{SMALL_FONT_SIZE, WorkloadLanes};
@@ -91,7 +91,7 @@ impl WorkloadLanes {
             };
             let colours = match wait {
                 Cause::Gate => PAUSED,
-                Cause::Noticing | Cause::Toleration(_) => NEUTRAL,
+                Cause::Noticing | Cause::Toleration(_) | Cause::Starting => NEUTRAL,
                 _ => BAD,
             };
             if let Some(rect) = canvas.span(*start, end, track.y + 1.0, self.scaled(18.0) + self.bar_growth())
@@ -121,7 +121,7 @@ impl WorkloadLanes {
             titles.push(title);
         }
         if !titles.is_empty() && !self.is_leading() {
-            let text = titles[titles.len().saturating_sub(3)..].join(" → ");
+            let text = titles[titles.len().saturating_sub(4)..].join(" → ");
             let group = drawing
                 .group("timeline:waits", self.area.x, track.y + 10.0)
                 .describe("", &text);

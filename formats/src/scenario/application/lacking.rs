@@ -25,6 +25,7 @@ const MAX_OWNER_DEPTH: usize = 3;
 pub(crate) struct Lack {
     /// The written object that the Pod belongs to, as `Kind namespace/name`.
     workload: String,
+    /// The Pod, or the workload whose Pods are refused.
     pub(crate) pod: ObjectKey,
     cause: Cause,
 }
@@ -87,7 +88,17 @@ pub(crate) fn find_lacks(scenario: &Scenario, world: &World) -> Vec<Lack> {
                 cause: Cause::of_requirement(missing)?,
             })
         });
-    pending.collect()
+    let refused = world.api().objects().filter_map(|object| {
+        let workload = world.has_refused_pods().then(|| name(object))?;
+        let mut assumed = assumptions.iter().filter(|assumption| assumption.needed_by.contains(&workload)).peekable();
+        assumed.peek()?;
+        let cause = Cause::of_refusal(world, object)?;
+        let is_supplied = |assumption: &Assumption| {
+            matches!((&assumption.subject, &cause), (Subject::Object(manifest), Cause::Pending(_, missing)) if kind_and_name(manifest) == *missing)
+        };
+        assumed.any(is_supplied).then(|| Lack { workload: name(object), pod: object.key(), cause: cause.clone() })
+    });
+    pending.chain(refused).collect()
 }
 
 /// What `assume` would add to the written objects. It is empty unless they are applied without assumptions.

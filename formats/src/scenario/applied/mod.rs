@@ -8,24 +8,32 @@ use super::settle::settle;
 use crate::dump::Note;
 use crate::error::WarningKind;
 use crate::error::imported::{Defect, ImportNote, MAX_REPLICAS, is_assumed};
-use crate::manifest::review::Listing;
 use crate::manifest::{self, kinds, new_world};
 use crate::text::status_message;
 use drawn::is_workload;
-use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Cluster, Create, Request, Target, Verb};
-use kubeloupe_core::controllers::internal::kinds::{DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET};
+use kubeloupe_core::controllers::internal::kinds::{CRON_JOB, DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET};
 use kubeloupe_core::controllers::node_lifecycle::NodeFault;
 use kubeloupe_core::controllers::workloads::{controller_of, ready_since};
 use kubeloupe_core::controllers::{ControllerId, ControllerSet};
 use kubeloupe_core::object::internal::Authorship;
-use kubeloupe_core::object::{Facts, Name, Names, Object, PodCondition, PodFacts, Time};
+use kubeloupe_core::object::{Facts, Name, Names, Object, PodCondition, PodFacts, PodPhase, Time};
+use kubeloupe_core::sim::admission::LIMIT_RANGER_ANNOTATION;
 use kubeloupe_core::sim::{Action, Config, Effect, Fault, World};
+use kubeloupe_core::{Map, Set};
 use objects::Objects;
 use serde_json::{Value, json};
 use std::sync::Arc;
+use tiny_sort::stable::sort_by_key;
 
 const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-class";
+/// The fields of a Pod that name an object which must exist when the Pod is created.
+const ADMITTED_REFERENCES: [&str; 4] = [
+    "priorityClassName",
+    "runtimeClassName",
+    "serviceAccount",
+    "serviceAccountName",
+];
 
 /// The controllers that remove objects which are no longer needed. They first run when the scenario starts, so that its
 /// first state has everything that the user wrote.
@@ -41,7 +49,7 @@ const CLEANING_CONTROLLERS: [ControllerId; 5] = [
 /// rest. `provided_nodes` are the UIDs of the Nodes that the user has not written.
 pub(super) fn start(scenario: &mut Scenario, provided_nodes: &Set<Name>, should_settle: bool) {
     let mut objects = Objects::new(scenario);
-    let assumed = review(&mut objects);
+    let (assumed, invalid) = review(&mut objects);
     let (mut named, mut assumed_objects) = (Set::default(), Set::default());
     for index in 0..objects.len() {
         let object = objects.get(index);
@@ -61,7 +69,7 @@ pub(super) fn start(scenario: &mut Scenario, provided_nodes: &Set<Name>, should_
     let empty_deployments = drawn::complete(&mut objects);
     register_nodes(&mut objects);
     add_usual_objects(&mut objects);
-    admit(&mut objects);
+    admit(&mut objects, invalid);
     add_ready_times(&mut objects);
 
     if should_settle {
@@ -113,14 +121,12 @@ pub(super) fn add_target(authorship: &mut Authorship, cluster: &Cluster, action:
 }
 
 /// Adds a note for each written object that a real cluster would treat differently. Returns the indexes of the assumed
-/// objects.
-fn review(objects: &mut Objects<'_>) -> Set<usize> {
-    let written = (0..objects.len()).filter(|&index| objects.is_whole(index));
-    // A generated Node has no whole manifest.
-    let indexes = Vec::from_iter(written.chain(objects.of_kind(NODE).into_iter().take(1)));
-    let manifests = Vec::from_iter(indexes.iter().map(|&index| objects.manifest(index)));
-    let (listing, mut assumed) = (Listing::new(&manifests), Set::default());
-    for (index, written) in indexes.into_iter().zip(&manifests) {
+/// objects, and the faults of those that would have Pods.
+fn review(objects: &mut Objects<'_>) -> (Set<usize>, Map<usize, String>) {
+    let has_nodes = !objects.of_kind(NODE).is_empty();
+    let (mut assumed, mut invalid) = (Set::default(), Map::default());
+    for index in Vec::from_iter((0..objects.len()).filter(|&index| objects.is_whole(index))) {
+        let written = &objects.manifest(index);
         assumed.extend(is_assumed(written).then_some(index));
         let cause = if kinds::is_unknown(written) {
             Some(Defect::UnknownKind(kinds::suggestion(written)))
@@ -133,11 +139,23 @@ fn review(objects: &mut Objects<'_>) -> Set<usize> {
                 object: objects.subject(index),
                 cause,
             })));
-        } else if let Some(remark) = listing.review(written, objects.scenario().config.minor, true) {
-            objects.add_note(Note::Warning(remark.warning.into()));
+        } else if let Some(remark) =
+            manifest::review::review(written, objects.scenario().config.minor, true, has_nodes)
+        {
+            let runs_pods =
+                is_workload(objects, index) || objects.is_kind(index, CRON_JOB) || is_new_pod(objects, index);
+            match remark.warning {
+                WarningKind::InvalidFields { cause, .. } if runs_pods => _ = invalid.insert(index, cause),
+                warning => objects.add_note(Note::Warning(warning.into())),
+            }
         }
     }
-    assumed
+    (assumed, invalid)
+}
+
+/// Whether the object is a Pod that has yet to start.
+fn is_new_pod(objects: &Objects<'_>, index: usize) -> bool {
+    matches!(&objects.get(index).facts, Facts::Pod(pod) if pod.phase == PodPhase::Pending)
 }
 
 /// Leaves it to the scheduler to place the running Pods whose Nodes are not in the cluster.
@@ -215,27 +233,49 @@ fn add_usual_objects(objects: &mut Objects<'_>) {
 
 /// Creates each written object through an API server, and takes over its defaults. An object keeps its UID and its
 /// status. One that is refused is kept as it is written, with a note.
-fn admit(objects: &mut Objects<'_>) {
+fn admit(objects: &mut Objects<'_>, mut refusals: Map<usize, String>) {
     let scenario = objects.scenario();
     let mut world = new_world(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
     world.assume_namespaces();
-    let mut refusals = Vec::new();
-    for index in (0..objects.len())
-        .filter(|&index| objects.is_whole(index))
-        .collect::<Vec<_>>()
-    {
-        let written = objects.manifest(index);
+    let mut indexes = Vec::from_iter(
+        (0..objects.len()).filter(|index| objects.is_whole(*index) && !refusals.contains_key(index)),
+    );
+    // A Pod that has started was admitted before any of the rules existed, and a new one must meet them all.
+    sort_by_key(&mut indexes, |&index| {
+        (is_new_pod(objects, index), !objects.is_kind(index, POD))
+    });
+    let mut limited_pods = Vec::new();
+    for index in indexes {
+        let mut written = objects.manifest(index);
+        if objects.is_kind(index, POD)
+            && !is_new_pod(objects, index)
+            && let Some(spec) = written["spec"].as_object_mut()
+        {
+            spec.retain(|key, _| !ADMITTED_REFERENCES.contains(&key.as_str()));
+        }
         let spec_check = if is_workload(objects, index) {
             manifest::check_new_spec(&written)
         } else {
             Ok(())
         };
         match spec_check.and_then(|()| create(&mut world, objects, index, written)) {
-            Ok(stored) => take_defaults(objects.get_mut(index), &stored),
-            Err(cause) => refusals.push((index, cause)),
+            Ok(stored) => {
+                let json = world.manifest(&stored).map(|manifest| &manifest.json);
+                limited_pods.extend(
+                    json.filter(|json| json.contains(LIMIT_RANGER_ANNOTATION))
+                        .map(|json| (index, json.clone())),
+                );
+                take_defaults(objects.get_mut(index), &stored);
+            }
+            Err(cause) => _ = refusals.insert(index, cause),
         }
     }
     objects.take_names_of(world.cluster());
+    for (index, json) in limited_pods {
+        let mut pod = objects.manifest(index);
+        objects::merge(&mut pod, &serde_json::from_str(&json).unwrap_or_default());
+        objects.replace(index, &pod);
+    }
     for (index, cause) in refusals {
         let warning = WarningKind::ObjectRefused {
             object: objects.subject(index),

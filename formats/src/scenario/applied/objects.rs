@@ -7,6 +7,7 @@ use crate::scenario::{Scenario, read_initial_object};
 use crate::wire::object_json;
 use crate::wire::reference::ObjectRef;
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::internal::kinds::CRON_JOB;
 use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_core::object::{Facts, Name, Object};
@@ -162,11 +163,17 @@ impl<'s> Objects<'s> {
         self.scenario.notes.push(note);
     }
 
-    /// Adds a note about an object. If it is a workload, its controller then sees no pod template, and ignores it.
+    /// Adds a note about an object. If it is a workload, its controller then sees no pod template, and ignores it. A
+    /// Pod that has not started never does.
     pub(super) fn keep_idle(&mut self, index: usize, warning: WarningKind) {
         self.add_note(Note::Warning(warning.into()));
         let manifest = self.manifest(index);
-        if manifest["spec"]["template"].is_null() && manifest["spec"]["replicas"].is_null() {
+        if self.is_kind(index, CRON_JOB) {
+            return self.set_drawn(index);
+        } else if manifest["spec"]["template"].is_null()
+            && manifest["spec"]["replicas"].is_null()
+            && !super::is_new_pod(self, index)
+        {
             return;
         }
         self.get_mut(index).facts = Facts::None;

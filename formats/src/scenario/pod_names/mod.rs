@@ -136,13 +136,12 @@ pub fn resolve_scenario<E>(
     }
     drop(written);
     let mut steps_left = MAX_STEPS;
-    // Released names had no such limit.
-    let limits_growth = released.is_none();
+    let has_released = released.is_some();
     let (scenario, approximated) = resolve_with(file, released, &mut |file| {
         let result = read(file);
         let pods = result
             .as_ref()
-            .map(|scenario| created_pods(scenario, &mut steps_left, limits_growth));
+            .map(|scenario| created_pods(scenario, &mut steps_left, has_released));
         Trial {
             is_valid: pods.is_ok(),
             pods: pods.unwrap_or_default(),
@@ -161,15 +160,17 @@ pub fn resolve_scenario<E>(
 }
 
 /// Runs a scenario with at most half of the steps that are left.
-fn created_pods(scenario: &Scenario, steps_left: &mut u64, limits_growth: bool) -> Vec<CreatedPod> {
+fn created_pods(scenario: &Scenario, steps_left: &mut u64, has_released: bool) -> Vec<CreatedPod> {
     let (mut world, mut progress) = (scenario.world(scenario.seed), ScenarioProgress::default());
+    world.set_binds_at_start(has_released);
     for _ in 0..scenario.max_steps.min(*steps_left / 2) {
         match next_step(scenario, scenario.until, &world, scenario.schedule, &mut progress) {
             NextStep::Own(action) | NextStep::Asked(action) => _ = world.apply_silently(&action),
             NextStep::End { .. } => break,
         }
         *steps_left -= 1;
-        if limits_growth && world.api().len() > 2 * scenario.objects.len() + MAX_GROWTH {
+        // Released names had no such limit.
+        if !has_released && world.api().len() > 2 * scenario.objects.len() + MAX_GROWTH {
             break;
         }
     }

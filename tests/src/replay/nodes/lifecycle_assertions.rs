@@ -125,6 +125,7 @@ fn event_reason_name(reason: EventReason) -> &'static str {
         EventReason::PodNodeNotReady => "PodNodeNotReady",
         EventReason::MarkingForDeletion
         | EventReason::CancellingDeletion
+        | EventReason::Scheduled { .. }
         | EventReason::OwnerRefInvalidNamespace { .. } => "other",
     }
 }

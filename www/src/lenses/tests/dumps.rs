@@ -175,9 +175,9 @@ fn what_a_dump_cannot_decide_gets_a_note() {
             "objects of the kind Node exist",
         ),
         (
-            object("v1", "LimitRange", json!({})),
+            object("v1", "ResourceQuota", json!({ "scopes": ["BestEffort"] })),
             create,
-            "The dump has a LimitRange",
+            "The dump has a ResourceQuota",
         ),
         (
             object("v1", "Pod", json!({})),

@@ -169,8 +169,8 @@ fn what_tutorials_look_at_is_equal_or_noted() {
             "further fields",
         ),
         (
-            &apply("Pod", "nodeName: none, containers: [{name: a, image: a}]"),
-            "There is no Node none.",
+            &(apply("Pod", "nodeName: none, containers: [{name: a, image: a}]") + "; sleep 5; get pod a"),
+            "Pending",
         ),
         (
             "config set-context --current --namespace=kube-public\nget pods",

@@ -48,7 +48,11 @@ impl Scene<'_> {
             let box_rect = boxes[entity]
                 .as_ref()
                 .map_or(placement.rect, |object| object.rect);
-            placement.frame.map_or(box_rect, |frame| graph.frames[frame].rect)
+            let is_waiting = placement.waiting_rect.is_some() && state.objects[entity].is_unbound;
+            placement
+                .frame
+                .filter(|_| !is_waiting)
+                .map_or(box_rect, |frame| graph.frames[frame].rect)
         };
         // A line to a node ends near a corner of its card, apart from the lines to its Pods, unless it comes from inside.
         let end = |entity: usize, other: usize| match graph.placements[entity] {

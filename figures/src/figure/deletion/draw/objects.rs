@@ -151,7 +151,10 @@ impl Scene<'_> {
         if has_spare_row && needs_state_row {
             visible_rows.push(Row::State);
         }
-        let mut rect = placement.rect;
+        let mut rect = placement
+            .waiting_rect
+            .filter(|_| object.is_unbound)
+            .unwrap_or(placement.rect);
         if placement.max_text_rows.is_some() && !placement.is_heading {
             rect.height = self
                 .layout

@@ -47,7 +47,7 @@ impl Scene<'_> {
                 None => self.sender_name(request),
             };
             let (verb_width, height) = (Pill::new(&verb, font_size, REQUEST).width(), font_size + 8.0);
-            let target = self.layout.graph.placements[request.target].rect;
+            let target = self.place_of(request.target, boxes);
             let candidate_rects = |width: f64| {
                 let centre = target.centre();
                 let rect_on_target =
@@ -166,7 +166,7 @@ impl Scene<'_> {
     ) -> Option<Rect> {
         let (graph, Rect { width, height, .. }) = (&self.layout.graph, pill);
         let outline = |index: usize| {
-            let reserved_rect = graph.placements[index].rect;
+            let reserved_rect = self.place_of(index, boxes);
             boxes[index]
                 .as_ref()
                 .map_or(reserved_rect, |object| reserved_rect.union(&object.rect))
@@ -185,7 +185,7 @@ impl Scene<'_> {
             .chain(pills.iter().copied())
             .collect();
         let reserved_rect = outline(entity);
-        let own_rect = graph.placements[entity].rect;
+        let own_rect = self.place_of(entity, boxes);
         let beside_y = own_rect.y + (own_rect.height.min(graph.metrics.box_height(0)) - height) / 2.0;
         let bottom = boxes[entity]
             .as_ref()
@@ -311,11 +311,23 @@ impl Scene<'_> {
         }
     }
 
+    /// The space that is reserved for an object, which is above the nodes while it waits for one.
+    fn place_of(&self, entity: usize, boxes: &[Option<ObjectBox>]) -> Rect {
+        let placement = self.layout.graph.placements[entity];
+        let is_there = |rect: &Rect| {
+            boxes[entity]
+                .as_ref()
+                .is_none_or(|object| object.rect.y == rect.y)
+        };
+        placement.waiting_rect.filter(is_there).unwrap_or(placement.rect)
+    }
+
     fn sender_name(&self, request: &Request) -> String {
         let sender = match request.sender {
             Actor::Client if request.omits_policy => "client",
             Actor::Client => return "kubectl".to_owned(),
             Actor::Kubelet => return "kubelet".to_owned(),
+            Actor::Scheduler => return "kube-scheduler".to_owned(),
             Actor::GarbageCollector => "collector",
             Actor::NamespaceController => "namespace",
             Actor::CrdCleanup | Actor::ApiServer => "apiServer",

@@ -5,6 +5,7 @@ use super::layers::{GAP, Graph};
 use super::places::{PADDING, Place, SECTION_GAP, Section, arrange_bands, band_width, find_places};
 use super::spacing::{max_growth, spread_columns, spread_rows};
 use super::tiles::{Grid, TILE_HEIGHT};
+use super::waiting;
 use super::{BoxMetrics, Form, Frame, GraphLayout, ObjectPlacement, PlaceLayout, SMALLEST_METRICS};
 use crate::figure::Viewport;
 use crate::figure::deletion::model::{Edge, Entity, Model, Relation};
@@ -313,7 +314,17 @@ impl Sizing {
             widths: &Vec::from_iter(blocks.iter().map(|block| block.width)),
             edges: &edges,
         };
+        let waiting_pods = waiting::waiting_pods(model, &places);
         let mut bands = arrange_bands(model, places, (&graph, &block_of), self.metrics, area.width);
+        let has_node = |band: &Vec<Section>| band[0].place.as_ref().is_some_and(|place| place.is_node);
+        let heights = waiting_pods.iter().map(|pod| &blocks[block_of[pod.0]]);
+        let heights = heights.map(|block| block.grid.as_ref().map_or(block.height, |_| TILE_HEIGHT));
+        let (first_node_band, waiting_height) = (bands.iter().position(has_node), heights.reduce(f64::max));
+        let space_above = |band: usize| {
+            waiting_height
+                .filter(|_| Some(band) == first_node_band)
+                .map_or(0.0, |height| height + waiting::CLEARANCE)
+        };
 
         // A band's first and last rows include the headings and the padding of its containers.
         let (mut row_heights, mut row_of, mut band_rows) = (Vec::new(), vec![None; blocks.len()], Vec::new());
@@ -351,7 +362,7 @@ impl Sizing {
                 Some(_) => (heading_height, PADDING),
                 None => (heading_height, 0.0),
             };
-            row_heights[first_row] += above;
+            row_heights[first_row] += above + space_above(band_rows.len());
             row_heights[last_row] += below;
             band_rows.push((first_row, last_row, heading_height));
         }
@@ -384,10 +395,17 @@ impl Sizing {
             bottom_padding,
             ..GraphLayout::new(model, self.metrics, Form::Boxes)
         };
-        for (band, (first_row, last_row, heading_height)) in bands.iter().zip(band_rows) {
+        let mut waiting_row = area;
+        for (index, (band, (first_row, last_row, heading_height))) in bands.iter().zip(band_rows).enumerate()
+        {
             let mut x = area.x + ((area.width - band_width(band)) / 2.0).floor();
-            let (top, bottom) = (rows[first_row].0, rows[last_row].0 + row_heights[last_row]);
+            let bottom = rows[last_row].0 + row_heights[last_row];
             let mut rows = rows[first_row..=last_row].to_vec();
+            if Some(index) == first_node_band {
+                waiting_row.y = rows[0].0;
+            }
+            rows[0].0 += space_above(index);
+            let top = rows[0].0;
             let has_footer = band[0].place.as_ref().is_some_and(|place| place.has_footer);
             rows[0].0 += if has_footer { PADDING } else { heading_height };
             for section in band {
@@ -398,8 +416,8 @@ impl Sizing {
             }
         }
         let is_cramped = bands.iter().flatten().any(|section| section.wraps);
-        let has_node = |band: &&Vec<Section>| band[0].place.as_ref().is_some_and(|place| place.is_node);
-        layout.wraps = is_cramped || bands.iter().filter(has_node).count() > 1;
+        layout.wraps = is_cramped || bands.iter().filter(|band| has_node(band)).count() > 1;
+        waiting::place(&mut layout, &waiting_pods, waiting_row);
         Some((layout, is_cramped))
     }
 

@@ -11,6 +11,7 @@ mod outline;
 mod places;
 mod spacing;
 mod tiles;
+mod waiting;
 
 pub(super) use collector::{CollectorLayout, CollectorParts, LaneLayout};
 pub(super) use control_loop::LoopLayout;
@@ -45,6 +46,8 @@ const SHORT_STAGE_HEIGHT: f64 = 320.0;
 pub(super) struct ObjectPlacement {
     /// The space that the object needs when its box is largest.
     pub rect: Rect,
+    /// Where a Pod stands before it is bound to the node around `rect`.
+    pub waiting_rect: Option<Rect>,
     /// The most text rows that a box shows below its name, or `None` for a tile, which shows only the name.
     pub max_text_rows: Option<usize>,
     /// The index of the frame that the object shares with its siblings. The object's edges end at that frame.

@@ -136,7 +136,7 @@ fn a_watch_prints_during_later_commands_until_it_is_stopped() {
         assert_eq!(grown.entries[0].text, "deployment.apps/web scaled");
         assert_eq!(grown.entries[1].watch.as_deref(), Some(WATCH));
         let rows = watched(&grown);
-        assert_eq!(column(&rows, 2), ["Pending", "Running"]);
+        assert_eq!(column(&rows, 2), ["Pending", "ContainerCreating", "Running"]);
         sitting.play(playback);
         assert_eq!(watched(&sitting.paste("kubectl get pods")), "");
 
@@ -297,7 +297,11 @@ fn a_watch_prints_what_a_click_causes_as_it_does_for_a_command() {
             assert_eq!(watched(&sitting.enter("get rs")), "", "no row is printed twice");
             watched(&reply)
         });
-        assert_eq!(column(&clicked, 2), ["Pending", "Running"], "{lens:?}");
+        assert_eq!(
+            column(&clicked, 2),
+            ["Pending", "ContainerCreating", "Running"],
+            "{lens:?}"
+        );
         assert_eq!(clicked, typed, "{lens:?}");
     }
 }

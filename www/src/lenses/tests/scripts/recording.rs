@@ -19,10 +19,12 @@ const PERMITTED_COLUMNS: [&str; 10] = [
     "READINESS GATES",
 ];
 /// The other permitted differences: a name, a pattern, and the text that replaces it on both sides.
-const PERMITTED_TEXT: [(&str, &str, &str); 8] = [
+const PERMITTED_TEXT: [(&str, &str, &str); 9] = [
     ("UIDs", r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "UID"),
     ("generated names", r"-[bcdfghjklmnpqrstvwxz24-9]{5}\b", "-*"),
     ("IP addresses", r"10\.(96|244)\.\d+\.\d+", "IP"),
+    ("the age of an Event", r"^\d\w* (Normal|Warning) ", "$1 "),
+    ("the minute of a scheduled Job", r"-\d{8}\b", "-MINUTE"),
     ("node ports", r":3\d{4}/", ":PORT/"),
     (
         "the progress of a rollout or a drain",
@@ -32,11 +34,6 @@ const PERMITTED_TEXT: [(&str, &str, &str); 8] = [
     (
         "the deprecation of Endpoints",
         r"^Warning: v1 Endpoints is deprecated.*",
-        "",
-    ),
-    (
-        "the API server's own Service",
-        r"^NAME=(\S+/)?kubernetes( .*|$)",
         "",
     ),
     (

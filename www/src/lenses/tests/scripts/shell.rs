@@ -4,6 +4,7 @@ use super::recording::{Script, comparable, difference};
 use crate::lenses::tests::SCRIPTS;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Agent, Effect, Fault, Schedule, World};
+use kubeloupe_engine::kubectl::internal::{self as prompt, Environment, Files, Input, Pace, Venue};
 use kubeloupe_engine::kubectl::{Context, Outcome, run};
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::scenario::internal::{parse_duration, resolve_action};
@@ -16,11 +17,16 @@ const QUIET_TIME: Duration = Duration::from_secs(4);
 pub struct Shell {
     scenario: Scenario,
     world: World,
+    files: Files,
 }
 
 impl Shell {
     pub fn new(scenario: Scenario, world: World) -> Self {
-        let mut shell = Shell { scenario, world };
+        let mut shell = Shell {
+            scenario,
+            world,
+            files: Files::default(),
+        };
         shell.wait_until_quiet();
         shell
     }
@@ -82,12 +88,25 @@ impl Shell {
             return Outcome::default();
         }
         let is_about_clock = |note: &String| note.contains("clock");
-        let mut outcome = run(self.context(), command);
-        for entry in &outcome.actions {
-            for timed in self.scenario.read_entry(entry, &mut self.world).unwrap() {
-                self.world
-                    .apply(&resolve_action(&self.world, &timed.action))
-                    .unwrap();
+        let (mut prompt, mut environment) = (prompt::Shell::default(), Environment::default());
+        if command.contains("replace --force") {
+            // Only a prompt with a clock can wait between the two requests.
+            (environment.venue, environment.pace) = (Venue::Figure, Pace::OneSecond);
+        }
+        prompt.files = self.files.clone();
+        let reply = prompt.run(self.context(), environment, Input::Typed(command));
+        let (mut outcome, start) = (reply.outcome, self.world.now());
+        self.files = prompt.files;
+        for (delay, entries) in &reply.requests {
+            if *delay > Duration::ZERO {
+                self.pass(start + *delay - self.world.now());
+            }
+            for entry in entries {
+                for timed in self.scenario.read_entry(entry, &mut self.world).unwrap() {
+                    self.world
+                        .apply(&resolve_action(&self.world, &timed.action))
+                        .unwrap();
+                }
             }
         }
         let blocks = |shell: &Shell| match command.strip_prefix("kubectl delete") {

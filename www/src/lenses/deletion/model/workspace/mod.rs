@@ -51,6 +51,8 @@ pub struct Workspace {
     startup_steps: u64,
     /// The step limit of a run.
     max_steps: u64,
+    /// Whether its runs only serve to find the moments of the step numbers in an old link.
+    pub is_migrating: bool,
 }
 
 impl Workspace {
@@ -87,9 +89,9 @@ impl Workspace {
             assumed,
             ..
         } = snapshot;
+        world.set_epoch(source.epoch.unix_s);
         if world.config().is_snapshot() {
             world.set_node_reader(Some(read_nodes));
-            world.set_epoch(source.epoch.unix_s);
             let source = Rc::make_mut(&mut source);
 
             source.catalog.extend_names(world.cluster());
@@ -123,6 +125,7 @@ impl Workspace {
             Workspace::from_snapshot(source, snapshot, work_budget).await
         } else {
             let mut world = new_world(config, cluster, scenario.seed);
+            world.set_epoch(scenario.epoch.unix_s);
             if scenario.namespaces_assumed {
                 world.assume_namespaces();
             }
@@ -159,6 +162,7 @@ impl Workspace {
             scenario_world: None,
             startup_steps: 0,
             max_steps: u64::MAX,
+            is_migrating: false,
         }
     }
 

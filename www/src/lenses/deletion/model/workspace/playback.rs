@@ -74,10 +74,12 @@ impl Workspace {
                 max_steps,
                 ..Scenario::clone(&previewed.scenario)
             };
-            let world = world.clone();
+            let mut world = world.clone();
+            world.set_binds_at_start(self.is_migrating);
             return DeletionSession::new(world, &self.source, scenario, start);
         }
         let mut world = self.initial_world().clone();
+        world.set_binds_at_start(self.is_migrating);
         world.continue_outage();
         if start == RunStart::Deletion && self.deletion_time() > world.now() {
             // Sleeping is never rejected.

@@ -1,4 +1,4 @@
-use kubeloupe_core::object::Duration;
+use super::Duration;
 
 /// Parses a Go duration, such as `3s`, `1m30s`, `1.5h`, `20ms` or `0`.
 pub fn parse_duration(text: &str) -> Option<Duration> {

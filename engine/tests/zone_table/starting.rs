@@ -1,0 +1,80 @@
+//! What admission, storage and probes make of the rows.
+
+use super::{report, table_of_text};
+use expect_test::{Expect, expect};
+
+/// Checks the name, the result and the message of each row.
+fn check(manifests: &str, expected: Expect) {
+    let report = report(&table_of_text(manifests).unwrap(), false);
+    let rows = report["workloads"].as_array().unwrap().iter().map(|row| {
+        let [name, result, message] = ["ref", "result", "message"].map(|key| row[key].as_str().unwrap());
+        format!("{name} ({result}): {message}\n")
+    });
+    expected.assert_eq(&String::from_iter(rows));
+}
+
+#[test]
+fn workload_that_a_cluster_refuses_is_never_safe() {
+    check(
+        include_str!("../../../tests/zone-table/cannot-start.yaml"),
+        expect![[r#"
+            Deployment small/overquota (interrupted): Down for about 23 minutes. All its Pods are in one zone. Only 1 of 3 Pods started. ResourceQuota q has no room for another Pod.
+            Deployment needs/norequests (unready): Never started. Its Pods lack a request or a limit that ResourceQuota q requires.
+            Deployment psa/psa (unready): Never started. Pod Security refuses its Pods at the level restricted.
+            Deployment range/overrange (unready): Never started. Its Pods do not fit a LimitRange, and are refused.
+            Deployment misc/badkey (unready): Never started. The key ConfigMap conf/hostname is missing.
+            Deployment misc/nomount (unknown): Cannot tell. It has a mistake, so it is not simulated.
+            Deployment misc/portname (unknown): Cannot tell. It has a mistake, so it is not simulated.
+            Deployment misc/reqlimit (unknown): Cannot tell. It has a mistake, so it is not simulated.
+            Deployment misc/typo (unknown): Cannot tell. It has a mistake, so it is not simulated.
+        "#]],
+    );
+}
+
+#[test]
+fn quota_stops_charging_a_lost_pod_except_in_its_object_count() {
+    check(
+        include_str!("../../../tests/zone-table/quota.yaml"),
+        expect![[r#"
+        Deployment qc/qcount (degraded): Stays at 2 of 3. A ResourceQuota still counts the lost Pod, so a replacement is refused.
+        Deployment qa/qpods (stayed-up): Stays up. A rule keeps its Pods in more than one zone.
+        Deployment qb/qcpu (stayed-up): Stays up. A rule keeps its Pods in more than one zone.
+    "#]],
+    );
+}
+
+#[test]
+fn volumes_stay_within_the_topologies_of_their_class() {
+    check(
+        include_str!("../../../tests/zone-table/class-in-one-zone.yaml"),
+        expect![[r#"
+            StatefulSet default/db (down): Down until the zone returns. All its Pods and their disks are in one zone.
+        "#]],
+    );
+}
+
+#[test]
+fn volumes_of_known_provisioners_span_zones() {
+    check(
+        include_str!("../../../tests/zone-table/spanning-storage.yaml"),
+        expect![[r#"
+            Deployment default/named (down): Down until the zone returns. Its only Pod and its disk are in one zone.
+            Deployment default/regional (down): Down until the zone returns. Its only Pod is in one zone. Its volume is still attached to a failed node.
+            Deployment default/zrs (down): Down until the zone returns. Its only Pod is in one zone. Its volume is still attached to a failed node.
+            Deployment default/efs (interrupted): Down for about 6 minutes. Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min.
+            Deployment default/nfs (interrupted): Down for about 6 minutes. Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min.
+        "#]],
+    );
+}
+
+#[test]
+fn slow_start_is_named_beside_the_toleration() {
+    let manifests = include_str!("../../../tests/zone-table/slow-start.yaml");
+    check(
+        &manifests.replace("initialDelaySeconds: 300", "initialDelaySeconds: 180"),
+        expect![[r#"
+            Deployment default/login (interrupted): Down for about 9 minutes. Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min. A replacement takes about 3 minutes to start.
+            Deployment default/web (stayed-up): Stays up in this placement. No rule keeps its Pods in different zones.
+        "#]],
+    );
+}
