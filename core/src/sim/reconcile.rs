@@ -4,7 +4,7 @@
 use super::{Actor, ControllerId, Effect, Effects, Gaps, World};
 use crate::Set;
 use crate::controllers::{Plan, ReconcileContext, kinds};
-use crate::model::{Change, Response, Verb, WatchEvent};
+use crate::model::{Change, Request, Response, Verb, WatchEvent};
 use crate::object::{DiscoveryFailure, GroupError, GroupFailure, Manifest, Name, Object, ObjectKey};
 use crate::sim::agents::Awaited;
 use alloc::sync::Arc;
@@ -141,7 +141,12 @@ impl World {
         if let Some((field, object)) = plan.unsimulated.zip(synced_object.as_ref()) {
             self.note_reached(object.key(), field);
         }
+        let mut failed_batch = None;
         for mut write in plan.writes {
+            let batch = self.creation_batch(&write.request);
+            if failed_batch.is_some() && batch > failed_batch {
+                continue;
+            }
             let mut write_effects = Effects::default();
             // Admission control finds the spec of a pod in its controller.
             if let Verb::Create(create) = &mut write.request.verb
@@ -150,6 +155,7 @@ impl World {
                 create.fields_json = write.fields_json;
             }
             let response = self.call(actor, write.request, &mut write_effects);
+            failed_batch = failed_batch.or(batch.filter(|_| response.code == 403));
             self.store_fields(&response, write.fields_json, &mut write_effects);
             if let Some((object, json)) = response.as_object().zip(write.manifest) {
                 let fields_json = self.fields_json(object);
@@ -189,6 +195,20 @@ impl World {
         if let Some((group_version, fails)) = plan.discovery_change {
             self.set_discovery_failing(group_version, fails);
         }
+    }
+
+    /// A StatefulSet creates its replicas in batches of 1, 2, 4 and so on, and stops after one that has a failure
+    /// (upstream: `slowStartBatch`). This is the batch of a new pod or claim whose name ends with an ordinal.
+    fn creation_batch(&self, request: &Request) -> Option<u32> {
+        let Verb::Create(create) = &request.verb else {
+            return None;
+        };
+        let (_, ordinal) = self
+            .cluster
+            .names
+            .text(create.object.meta.name)
+            .rsplit_once('-')?;
+        Some((u32::from(ordinal.parse::<u16>().ok()?) + 1).ilog2())
     }
 
     fn set_discovery_failing(&mut self, group_version: Name, fails: bool) {

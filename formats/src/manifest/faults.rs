@@ -239,6 +239,24 @@ fn dependent_faults(manifest: &Value, &Struct { name, value, .. }: &Struct<'_>) 
                 &format!("Invalid value: {labels}: `selector` does not match template `labels`"),
             );
         }
+        "EnvVar" => {
+            let sources = value["valueFrom"]
+                .as_object()
+                .into_iter()
+                .flatten()
+                .filter(|source| !source.1.is_null())
+                .count();
+            let cause = if is_empty(&value["value"]) {
+                "may not have more than one field specified at a time"
+            } else {
+                "may not be specified when `value` is not empty"
+            };
+            check(
+                sources + usize::from(!is_empty(&value["value"])) > 1,
+                "valueFrom",
+                &format!(r#"Invalid value: "": {cause}"#),
+            );
+        }
         "ContainerPort" => check(
             value["name"]
                 .as_str()
