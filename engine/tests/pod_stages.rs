@@ -9,7 +9,7 @@ use kubeloupe_engine::kubectl::internal::{Environment, reply};
 use kubeloupe_engine::kubectl::{Context, Outcome};
 use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_figures::figure::Width;
-use kubeloupe_figures::lesson::Lesson;
+use kubeloupe_figures::lesson::{Lesson, Script};
 use kubeloupe_formats::text::Lang;
 
 /// Runs a block in a new cluster with two zones, as the workbench does.
@@ -179,4 +179,44 @@ fn pod_is_drawn_outside_the_nodes_until_it_is_bound() {
         }
     }
     assert_eq!(seen, [true; 2]);
+}
+
+#[test]
+fn figure_that_reaches_an_unsimulated_field_fails_its_checks() {
+    let patch = r#"kubectl patch deploy web -p '{"spec":{"template":{"spec":{"schedulerName":"other"}}}}'"#;
+    let figure = format!("tree: Deployment/web replicas=1\nsteps:\n  - kubectl: |\n      {patch}");
+    let failures = Script::read(source(&figure), None)
+        .unwrap()
+        .contradictions(Lang::En)
+        .unwrap();
+    assert!(
+        failures[0].message.contains("Another scheduler"),
+        "{}",
+        failures[0].message
+    );
+}
+
+#[test]
+fn hook_delays_or_kills_its_container() {
+    let status = |command: &str| {
+        let container =
+            format!("{{name: c, image: nginx, lifecycle: {{postStart: {{exec: {{command: {command}}}}}}}}}");
+        let output = paste(&format!(
+            "{}; sleep 60; kubectl get pod a",
+            pod(&format!("containers: [{container}]"))
+        ))
+        .output;
+        Vec::from_iter(output.lines().last().unwrap().split_whitespace().skip(1).take(2)).join(" ")
+    };
+    let commands = [r#"[sleep, "5"]"#, r#"[sleep, "120"]"#, r#"["false"]"#];
+    assert_eq!(
+        commands.map(status),
+        ["1/1 Running", "0/1 Running", "0/1 CrashLoopBackOff"]
+    );
+}
+
+#[test]
+fn file_that_echo_writes_becomes_the_entries_of_a_config_map() {
+    let output = paste("echo -e '# note\\na=1\\nb=2' > a.env\ncreate cm a --from-env-file=a.env\nget cm a -o jsonpath={.data}").output;
+    assert!(output.ends_with(r#"{"a":"1","b":"2"}"#), "{output}");
 }

@@ -1,8 +1,10 @@
 //! When CronJobs fire, and when a run that has one ends.
 
+use crate::common::source;
 use crate::pod_stages::paste;
 use crate::scheduler::finish;
 use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_figures::lesson::Lesson;
 
 fn cron_job(fields: &str, seconds: u32) -> String {
     let pod = format!(
@@ -80,4 +82,19 @@ fn jobs_that_overlap_do_not_keep_a_run_going() {
         cron_job(EACH_MINUTE, 200)
     ));
     assert!(end < 600, "{end}");
+}
+
+#[test]
+fn figure_that_waits_shows_the_jobs_of_that_time() {
+    let figure = format!(
+        "objects: [{}]\nsteps: [{{kubectl: kubectl get jobs, after: 150s}}]",
+        cron_job(EACH_MINUTE, 1)
+    );
+    let lesson = Lesson::read(source(&figure)).unwrap_or_else(|error| panic!("{error}"));
+    let world = lesson.variants[0].story.world();
+    let jobs = world
+        .api()
+        .objects()
+        .filter(|object| world.cluster().is_kind(object.kind, ("batch", "Job")));
+    assert_eq!(jobs.count(), 2);
 }

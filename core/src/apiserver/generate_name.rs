@@ -1,7 +1,6 @@
 //! Names for objects that are created with `metadata.generateName`.
 
 use super::ApiServer;
-use crate::kubelet::pod_start::is_starting;
 use crate::model::Cluster;
 use crate::object::{GeneratedNames, GeneratedPod, Name, Object, ObjectKey, Suffix};
 use alloc::string::String;
@@ -79,7 +78,7 @@ impl ApiServer {
             Arc::make_mut(&mut self.generated_names).newer_writes += 1;
         } else if object.meta.is_deleting()
             && !object.meta.grace_period_is_zero()
-            && is_starting(cluster, object)
+            && matches!(&object.facts, crate::object::Facts::Pod(pod) if pod.is_starting(&cluster.names))
         {
             // Without its binding, it would have been removed at once.
             self.count_stage_writes(1);

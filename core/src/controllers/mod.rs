@@ -38,6 +38,7 @@ pub(crate) use registry::{RECONCILERS, all_reconcilers, is_finalizer_handled};
 pub mod internal {
     pub use super::admission::rule_matches;
     pub use super::autoscaler::SYNC_PERIOD as AUTOSCALER_SYNC_PERIOD;
+    pub use super::job::cron_job::depends_on_time_zone;
     pub use super::job::schedule::CronSchedule;
     pub use super::operators::{HELM_POLICY_ANNOTATION, RetentionReason, is_operator_finalizer};
     pub use super::reconcile::placement::matches_requirement;

@@ -62,6 +62,8 @@ fn first_missing(cx: &mut ReconcileContext<'_>, pod: &Object, spec: &Value) -> O
         let sections = ["data", "binaryData"].map(|section| &manifest[section]);
         // A drawn object has no section at all.
         sections.iter().find(|section| section.is_object())?;
+        // A variable cannot have binary data.
+        let sections = &sections[..if reference["key"].is_string() { 1 } else { 2 }];
         let key = keys
             .into_iter()
             .find(|key| sections.iter().all(|section| section.get(key).is_none()))?;

@@ -1,6 +1,5 @@
 //! The kubelet's part in graceful pod deletion.
 
-use super::pod_start::is_starting;
 use crate::controllers::interface::SendRequest;
 use crate::model::{Cluster, Config, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Facts, Name, Object, ObjectKey, Time};
@@ -31,7 +30,7 @@ pub(crate) fn stop_time(
     if is_initial {
         return Some(pod.meta.deletion_timestamp?.max(arrival_time));
     }
-    if is_starting(cluster, pod) {
+    if facts.is_starting(&cluster.names) {
         return Some(arrival_time);
     }
     Some(arrival_time + Duration::from_secs(pod.meta.deletion_grace_period_s?))

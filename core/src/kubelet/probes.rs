@@ -5,6 +5,9 @@ use super::program::Program;
 use crate::controllers::reconcile::pods::count_or;
 use serde_json::Value;
 
+/// Bounds each setting, so that no sum or product of them overflows.
+const MAX_SETTING: usize = 30_000;
+
 /// What the probes of one container do. Times are in seconds since its start.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub(super) struct Probes {
@@ -17,7 +20,30 @@ pub(super) struct Probes {
 }
 
 impl Probes {
+    /// A `postStart` hook delays the probes, and the kubelet kills the container if the hook fails.
     pub(super) fn of(container: &Value) -> Self {
+        let (hook, probes) = (&container["lifecycle"]["postStart"], Self::after_hook(container));
+        let (seconds, code) = match Program::of(&hook["exec"]) {
+            Program::Exits { seconds, code } => (seconds, code),
+            Program::RunsForever => return Probes::default(),
+            Program::Conditional | Program::Unknown => {
+                (count_or(&hook["sleep"]["seconds"], 0).min(MAX_SETTING) as u32, 0)
+            }
+        };
+        if code != 0 {
+            return Probes {
+                killed_after: Some(seconds),
+                ..Probes::default()
+            };
+        }
+        Probes {
+            ready_after: probes.ready_after.map(|time| time.saturating_add(seconds)),
+            killed_after: probes.killed_after.map(|time| time.saturating_add(seconds)),
+            ..probes
+        }
+    }
+
+    fn after_hook(container: &Value) -> Self {
         let [startup, readiness, liveness] =
             ["startupProbe", "readinessProbe", "livenessProbe"].map(|key| Probe::of(&container[key]));
         // A worker's first tick finds no container yet.
@@ -63,10 +89,8 @@ struct Probe {
 
 impl Probe {
     fn of(probe: &Value) -> Option<Self> {
-        /// Bounds each setting, so that no sum or product of them overflows.
-        const MAX: usize = 30_000;
         // The API server replaces 0 with the default.
-        let setting = |key: &str, default| match count_or(&probe[key], 0).min(MAX) {
+        let setting = |key: &str, default| match count_or(&probe[key], 0).min(MAX_SETTING) {
             0 => default,
             value => value as u32,
         };

@@ -41,6 +41,29 @@ pub struct PodFacts {
     pub detail: Option<Arc<PodDetail>>,
 }
 
+impl PodFacts {
+    /// The type of the condition that a binding adds.
+    pub(crate) const SCHEDULED_CONDITION: &str = "PodScheduled";
+
+    pub(crate) fn is_unstarted(&self) -> bool {
+        self.phase == PodPhase::Pending && !self.has_condition(Name::READY)
+    }
+
+    /// Whether the scheduler has bound the pod, and no kubelet has started it.
+    pub(crate) fn is_starting(&self, names: &super::Names) -> bool {
+        self.is_unstarted()
+            && names
+                .find(Self::SCHEDULED_CONDITION)
+                .is_some_and(|kind| self.has_condition(kind))
+    }
+
+    fn has_condition(&self, kind: Name) -> bool {
+        self.detail
+            .as_ref()
+            .is_some_and(|detail| detail.condition(kind).is_some())
+    }
+}
+
 /// `status.phase` of a pod.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum PodPhase {

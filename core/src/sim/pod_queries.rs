@@ -4,7 +4,6 @@ use super::World;
 use crate::controllers::ReconcileContext;
 use crate::controllers::kinds::NODE;
 use crate::controllers::reconcile::{pods, references};
-use crate::controllers::storage::provisioners::Reach;
 use crate::controllers::storage::{disks, volumes};
 use crate::kubelet::{MissingKey, containers, missing_key, startup};
 use crate::model::{Agent, ControllerId};
@@ -150,7 +149,7 @@ impl World {
                 volumes::mounts(cx, pod).iter().any(|mount| {
                     cx.get(mount.claim).is_some_and(|claim| {
                         let volume = disks::volume_of(cx, claim);
-                        volume.is_some() && disks::reach(cx, claim, volume) == Reach::Zone
+                        volume.is_some() && disks::known_reach(cx, claim, volume).is_none()
                     })
                 })
             })

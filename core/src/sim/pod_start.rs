@@ -5,11 +5,12 @@ use super::{Effects, World};
 use crate::apiserver::intern;
 use crate::controllers::reconcile::{pods, resources};
 use crate::controllers::storage::attachments::{DetachWait, detach_wait};
-use crate::kubelet::pod_start::{SCHEDULED_CONDITION, advanced, is_starting, needs_start};
+use crate::controllers::storage::volumes;
+use crate::kubelet::pod_start::{advanced, needs_start};
 use crate::kubelet::startup::StartupBlocker;
 use crate::kubelet::{containers, startup};
 use crate::model::{Actor, Agent, Effect, EventReason, EventRecord, Identity, Request, Rule, Target, Verb};
-use crate::object::{Duration, Name, Object, ObjectKey, PodPhase};
+use crate::object::{Duration, Facts, Name, Object, ObjectKey, PodFacts, PodPhase};
 use crate::scheduler::{PLACEHOLDER_NODE, Placement};
 use crate::sim::agents::Awaited;
 use alloc::boxed::Box;
@@ -56,13 +57,16 @@ impl World {
         agents.set_timer(start, self.now + delay, uid);
         self.record_start_time(pod);
 
-        let condition = intern(&mut self.cluster, SCHEDULED_CONDITION);
+        let condition = intern(&mut self.cluster, PodFacts::SCHEDULED_CONDITION);
         let bound = advanced(pod, node, PodPhase::Pending, condition, self.now);
         // Nobody sees the stages of the pods that a cluster starts with, so one write is enough for most of them.
         let starts_now = (self.config.is_settling || delay == Duration::ZERO)
             && !self.is_kubelet_down(node)
             && self.with_reconcile_context(|cx| {
-                startup::startup_blocker(cx, &bound).is_none() && !containers::is_managed(cx, &bound)
+                // Whether its disks are free shows only once they have been provisioned.
+                (!cx.config.is_settling || volumes::mounts(cx, &bound).is_empty())
+                    && startup::startup_blocker(cx, &bound).is_none()
+                    && !containers::is_managed(cx, &bound)
             });
         if starts_now {
             self.controllers.agents.take_timer(start);
@@ -123,7 +127,7 @@ impl World {
             }
         };
         if self.controllers.reconcilers.pod_start_times.get(&uid) == Some(&self.now)
-            && is_starting(&self.cluster, &pod)
+            && matches!(&pod.facts, Facts::Pod(facts) if facts.is_starting(&self.cluster.names))
         {
             // A pod that does not start in one write needs its binding in any case.
             self.api.count_stage_writes(-1);

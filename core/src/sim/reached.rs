@@ -20,8 +20,11 @@ impl World {
         if self.config.is_settling {
             return;
         }
-        let reason = self
-            .with_reconcile_context(|cx| unsimulated_placement(cx, pod).or_else(|| unsimulated_end(cx, pod)));
+        let reason = self.with_reconcile_context(|cx| {
+            unsimulated_placement(cx, pod)
+                .or_else(|| runs_as_forbidden_root(cx, pod).then_some("root"))
+                .or_else(|| unsimulated_end(cx, pod))
+        });
         if let Some(reason) = reason {
             self.note_reached(pod.key(), reason);
         }
@@ -68,6 +71,28 @@ fn shares_exclusive_claim(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
                     .any(|other| other.key() != pod.key() && !pods::has_stopped(other))
         })
     })
+}
+
+/// Whether a container must not run as root, and has the user 0.
+fn runs_as_forbidden_root(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    if !cx
+        .stored_manifest(pod)
+        .is_some_and(|stored| stored.json.contains(r#""runAsUser":0"#))
+    {
+        return false;
+    }
+    let spec = &cx.manifest(pod)["spec"];
+    ["initContainers", "containers"]
+        .iter()
+        .flat_map(|list| json_array(&spec[list]))
+        .any(|container| {
+            let setting = |key| {
+                container["securityContext"]
+                    .get(key)
+                    .unwrap_or(&spec["securityContext"][key])
+            };
+            setting("runAsNonRoot") == true && setting("runAsUser") == 0
+        })
 }
 
 /// What decides how a pod that is meant to end does so, besides the simulated rules.

@@ -33,6 +33,13 @@ pub(super) fn complete(client: &Client<'_>, pod: &Object, facts: &PodFacts, mani
     if facts.node == Name::EMPTY || !is_simulated || manifest["spec"]["containers"][0]["name"].is_null() {
         return;
     }
+    if facts.phase == PodPhase::Pending
+        && manifest["status"]["containerStatuses"].is_null()
+        && waiting.is_none_or(|reason| reason == CREATING)
+    {
+        // It has no sandbox yet.
+        manifest["status"]["podIP"] = Value::Null;
+    }
     if manifest["status"]["containerStatuses"].is_null()
         && (facts.phase == PodPhase::Running || waiting.is_some())
     {

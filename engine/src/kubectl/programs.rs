@@ -26,7 +26,7 @@ const USAGES: [(&str, &str); 19] = [
     ("nano", "FILE"),
     ("cat", "FILE"),
     ("ls", ""),
-    ("echo", "[-n] TEXT"),
+    ("echo", "[-n] TEXT | -e TEXT"),
     ("grep", "[-icnvwEF] [-A N] [-B N] [-C N] PATTERN"),
     ("head", "[-n N]"),
     ("tail", "[-n N]"),
@@ -128,7 +128,15 @@ fn run(client: &mut Client<'_>, words: &[String]) -> Option<Result> {
             client.ends_within_line = true;
             Ok(words.join(" ") + "\n")
         }
-        ("echo", [flag, ..]) if ["-e", "-E", "-ne", "-en"].contains(&flag.as_str()) => Err(misuse()),
+        ("echo", [flag, words @ ..]) if flag == "-e" => {
+            let text = words.join(" ").replace("\\n", "\n").replace("\\t", "\t");
+            if text.contains('\\') {
+                Err(misuse())
+            } else {
+                Ok(text + "\n")
+            }
+        }
+        ("echo", [flag, ..]) if ["-E", "-ne", "-en"].contains(&flag.as_str()) => Err(misuse()),
         ("echo", _) => Ok(words.join(" ") + "\n"),
         _ => match client.stdin.take() {
             Some(input) if name == "xargs" => {

@@ -110,6 +110,9 @@ fn apply(client: &mut Client<'_>, object: &Object, images: &BTreeMap<&str, &str>
         )?
     {
         client.print(format!("{} image updated", client.qualified_name(object)));
+        if is_pod {
+            client.add_note(tr!(client.context.lang, kubectl_restart_not_shown));
+        }
     }
     for name in unused_images.keys() {
         client.record_result(Err(Error::Kubectl(format!(

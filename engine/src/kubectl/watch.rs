@@ -219,6 +219,18 @@ impl ListedRow {
         for (_, age) in cells.iter_mut().filter(|(heading, _)| heading == "AGE") {
             *age = created_at.map(|time| human_duration(now - time));
         }
+        // Even a Pod that is removed at once gets a deletion timestamp.
+        if cells.iter().any(|(heading, _)| heading == "RESTARTS") {
+            let statuses = cells.iter_mut().filter(|(heading, _)| heading == "STATUS");
+            for (_, status) in statuses.filter(|(_, status)| {
+                matches!(
+                    status.as_deref(),
+                    Some("Pending" | "ContainerCreating" | "Running")
+                )
+            }) {
+                *status = Some("Terminating".into());
+            }
+        }
         Some(cells)
     }
 }

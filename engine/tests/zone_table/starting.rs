@@ -1,7 +1,15 @@
-//! What admission, storage and probes make of the rows.
+//! What admission, storage, probes and autoscalers make of the rows.
 
-use super::{report, table_of_text};
+use super::{CLAIM, HONORED, autoscaler, entry, mounts, report, spread, table_of_text};
+use crate::scheduler::workload;
 use expect_test::{Expect, expect};
+use kubeloupe_core::object::Time;
+use kubeloupe_core::slices::{WorkBudget, run_to_completion};
+use kubeloupe_engine::document::{Operation, UserAction};
+use kubeloupe_engine::zone_table::{InputFile, InputOptions, ZoneTable, read_input};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::survival::find_unstarted;
+use serde_json::json;
 
 /// Checks the name, the result and the message of each row.
 fn check(manifests: &str, expected: Expect) {
@@ -77,4 +85,58 @@ fn slow_start_is_named_beside_the_toleration() {
             Deployment default/web (stayed-up): Stays up in this placement. No rule keeps its Pods in different zones.
         "#]],
     );
+}
+
+#[test]
+fn raised_minimum_of_an_autoscaler_adds_a_replica() {
+    let web = workload("Deployment", "web", 1, &spread("web", HONORED));
+    let text = format!("{web}\n---\n{}", autoscaler("web", 1, 5));
+    let source = Source {
+        name: "input.yaml",
+        bytes: text.as_bytes(),
+    };
+    let scenario = read_input(&[InputFile::Named(source)], &InputOptions::default()).unwrap();
+    let patch = json!({ "patch": { "kind": "HorizontalPodAutoscaler", "namespace": "default", "name": "web", "spec": { "minReplicas": 2 } } });
+    let actions = [UserAction::at(Time::START, Operation::Requests(vec![patch]))];
+    let table = run_to_completion(ZoneTable::compute(
+        scenario,
+        &actions,
+        &|_| (),
+        &mut WorkBudget::default(),
+    ))
+    .unwrap();
+    let report = report(&table, false);
+    assert_eq!(
+        json!([entry(&report, "web")["result"], entry(&report, "web")["desired"]]),
+        json!(["stayed-up", 2])
+    );
+}
+
+#[test]
+fn zonal_disk_serves_one_node_and_stays_in_its_zone_in_any_access_mode() {
+    let class = "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: ebs}, provisioner: ebs.csi.aws.com, volumeBindingMode: WaitForFirstConsumer}";
+    let with_mode = |mode: &str, replicas| {
+        let claim = CLAIM.replace("ReadWriteOnce]", &format!("{mode}], storageClassName: ebs"));
+        let text = format!(
+            "{class}\n---\n{claim}\n---\n{}",
+            workload("Deployment", "web", replicas, &mounts("data"))
+        );
+        let scenario = read_input(
+            &[InputFile::Named(Source {
+                name: "a.yaml",
+                bytes: text.as_bytes(),
+            })],
+            &InputOptions::default(),
+        )
+        .unwrap();
+        let ready = find_unstarted(&scenario.world(scenario.seed))
+            .map(|workload| workload.ready)
+            .next();
+        (
+            ready,
+            entry(&report(&table_of_text(&text).unwrap(), false), "web")["result"].clone(),
+        )
+    };
+    assert_eq!(with_mode("ReadWriteOnce", 2), (Some(1), json!("down")));
+    assert_eq!(with_mode("ReadWriteMany", 1), (None, json!("down")));
 }

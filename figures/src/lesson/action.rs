@@ -190,6 +190,9 @@ impl UserAction {
         if !combined_outcome.failed {
             self.scripted.release(draft, field, at)?;
         }
+        if at > start || self.delay > Duration::ZERO {
+            draft.include_firings(at)?;
+        }
         Ok((combined_outcome, at - start))
     }
 

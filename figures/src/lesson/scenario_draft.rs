@@ -5,6 +5,7 @@ use super::error::too_much_work_error;
 use super::format::Overrides;
 use super::{LessonError, pod_log, story_cache};
 use crate::figure::{Appearance, FigureError, Outage, OutageCause, Story, StoryOptions};
+use kubeloupe_core::controllers::internal::kinds::CRON_JOB;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::document::{
@@ -142,6 +143,27 @@ impl ScenarioDraft {
         if let Some(until) = until.filter(|&until| Time::START + until < at) {
             self.set_until(at + until);
         }
+    }
+
+    /// Lets the run reach a time for which a step waits, if nothing but a CronJob would take it there.
+    pub(super) fn include_firings(&mut self, time: Time) -> Result<(), LessonError> {
+        let scenario = self.to_scenario()?;
+        let is_reached = matches!(scenario.until, Until::Time(until) if until >= time)
+            || scenario.actions.last().is_some_and(|last| last.at >= time);
+        let kind = scenario.cluster.kind_named(CRON_JOB);
+        let mut targets = scenario.actions.iter().filter_map(|timed| timed.action.target());
+        if is_reached
+            || !(scenario.objects.iter().any(|object| Some(object.kind) == kind)
+                || targets.any(|target| Some(target.kind) == kind))
+        {
+            return Ok(());
+        }
+        let world = self.world_at(time)?;
+        let mut cron_jobs = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
+        if cron_jobs.any(|cron_job| world.fields(cron_job)["status"]["lastScheduleTime"].is_string()) {
+            self.set_until(time);
+        }
+        Ok(())
     }
 
     /// The scenario without `until` and the times of its actions, for comparing the actions of two attempts at a

@@ -5,6 +5,7 @@
 use super::diff::items;
 use super::schema::{Struct, structs};
 use kubeloupe_core::analyse::internal::built_in_effect;
+use kubeloupe_core::controllers::internal::depends_on_time_zone;
 use kubeloupe_core::kubelet::program::Behaviour;
 use kubeloupe_core::sim::admission::is_counted;
 use serde_json::Value;
@@ -143,19 +144,7 @@ fn uncovered_values(&Struct { name, value, .. }: &Struct<'_>, kind: &str) -> Vec
                 .any(|mode| mode == "ReadWriteOncePod"),
             "accessModes",
         ),
-        // A schedule is read in UTC, which makes a difference only to its hours and days.
-        "CronJobSpec" => {
-            let zone = value["timeZone"].as_str().unwrap_or("UTC");
-            let mut later_fields = value["schedule"]
-                .as_str()
-                .unwrap_or_default()
-                .split_whitespace()
-                .skip(1);
-            key_if(
-                !zone.ends_with("UTC") && !later_fields.all(|field| field == "*"),
-                "timeZone",
-            )
-        }
+        "CronJobSpec" => key_if(depends_on_time_zone(value), "timeZone"),
         "Pod" | "PodTemplateSpec" => {
             let mut keys = Vec::new();
             for (list, is_init) in [("initContainers", true), ("containers", false)] {

@@ -12,7 +12,6 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 
 const MAX_FAULTS: usize = 20;
-const MAX_PORT_NAME: usize = 15;
 
 /// The order is that in which the API server finds them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -70,6 +69,7 @@ pub fn field_faults(manifest: &Value, minor: u32) -> Vec<FieldFault> {
         faults.extend(
             missing
                 .chain(dependent_faults(manifest, part))
+                .chain(super::containers::faults(part))
                 .map(|(key, cause)| {
                     let path = format!("{}{key}", part.path);
                     FieldFault {
@@ -239,34 +239,6 @@ fn dependent_faults(manifest: &Value, &Struct { name, value, .. }: &Struct<'_>) 
                 &format!("Invalid value: {labels}: `selector` does not match template `labels`"),
             );
         }
-        "EnvVar" => {
-            let sources = value["valueFrom"]
-                .as_object()
-                .into_iter()
-                .flatten()
-                .filter(|source| !source.1.is_null())
-                .count();
-            let cause = if is_empty(&value["value"]) {
-                "may not have more than one field specified at a time"
-            } else {
-                "may not be specified when `value` is not empty"
-            };
-            check(
-                sources + usize::from(!is_empty(&value["value"])) > 1,
-                "valueFrom",
-                &format!(r#"Invalid value: "": {cause}"#),
-            );
-        }
-        "ContainerPort" => check(
-            value["name"]
-                .as_str()
-                .is_some_and(|own| own.len() > MAX_PORT_NAME),
-            "name",
-            &format!(
-                "Invalid value: {}: must be no more than {MAX_PORT_NAME} characters",
-                value["name"]
-            ),
-        ),
         "PersistentVolumeClaimSpec" => {
             check(
                 is_empty(&value["accessModes"]),

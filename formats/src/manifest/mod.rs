@@ -7,6 +7,7 @@
 //! validates the result, and reads from it what the controllers see.
 
 mod bounds;
+mod containers;
 mod coverage;
 mod current;
 mod defaults;

@@ -263,6 +263,7 @@ impl Cause {
                 }
                 Some(PendingReason::VolumeAttached) => ("attached", Name::EMPTY),
                 Some(PendingReason::Unschedulable) => ("unbound", Name::EMPTY),
+                _ if world.fields(pod)["spec"]["schedulingGates"][0].is_object() => ("unbound", Name::EMPTY),
                 _ => ("unready", Name::EMPTY),
             },
         };

@@ -66,7 +66,7 @@ pub fn find_unstarted(world: &World) -> impl Iterator<Item = Unstarted> {
 /// Why a Pod cannot start. `None` if it only waits for its turn.
 pub fn describe_pending_pod(world: &World, pod: &Object, lang: Lang) -> Option<String> {
     let cause = Cause::of_pending_pod(world, &NodeStates::default(), pod);
-    (cause.id() != "unready").then(|| cause.describe(lang))
+    (!matches!(cause, Cause::Pending("unready", _))).then(|| cause.describe(lang))
 }
 
 /// One note for each workload that is incomplete in the first state of a cluster.

@@ -92,6 +92,7 @@ shell_no_text_tool = { $command } is not simulated. Select fields with -o jsonpa
 kubectl_one_cluster = The simulation has one cluster and one user, so a context only chooses a namespace.
 kubectl_containers_not_kept = A dump does not keep the containers of a Pod template. Use kubectl patch to change one.
 shell_maybe_output = "{ $word }" is not a command. If this line is sample output, paste only the commands.
+kubectl_restart_not_shown = A real cluster restarts the container with its new image, and counts that under RESTARTS. This simulation does not.
 kubectl_fields_omitted = A real cluster can show further fields, mainly in the status, and a higher generation.
 kubectl_unknown_program = The simulation does not run programs, so it assumes that this one succeeds after 10 seconds. To change that, give the Pod template the annotations { $time } and { $code }.
 kubectl_secret_values = The simulation does not keep the values of Secrets.

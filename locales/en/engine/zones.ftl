@@ -198,7 +198,7 @@ zones_own_placement = The Pods are in one of the placements that the scheduler c
    *[other] { $count } zones.
     }
 zones_real_placement = The Pods are in their real placement, which a rollout or an eviction can change. A dump has no probes, so add the time that a Pod needs to become ready.
-zones_zonal_disks = A ReadWriteOnce volume is assumed to stay in the zone of its first Pod, as a cloud disk does.
+zones_zonal_disks = A ReadWriteOnce volume whose provisioner is unknown is assumed to stay in the zone of its first Pod, as a cloud disk does.
 zones_scope = The results count working Pods. They say nothing about traffic, quorum or the spare room in the real cluster.
 zones_idle = { $more ->
     [0] These have no Pods now, and are left out: { $names }.

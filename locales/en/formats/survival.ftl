@@ -71,7 +71,7 @@ survival_cause = { $cause ->
     [refused-quota] { $detail } has no room for another Pod.
     [missing-key] The key { $detail } is missing.
     [missing-node] Its nodeName is { $detail }, which does not exist.
-    [in-use] { $detail } uses its disk on another node. Such a rollout needs the Recreate strategy.
+    [in-use] { $detail } uses its disk on another node. One disk needs one replica and the Recreate strategy.
     [probe] Its { $detail } probe fails.
     [missing-storage] { $detail } is missing.
     [missing-volume] No usable volume matches its claim { $detail }.
@@ -174,6 +174,8 @@ survival_unsimulated = { $reason ->
     [success] The success policy of a Job is not simulated.
     [deadline] The activeDeadlineSeconds of a Pod is not simulated.
     [command] The result of a container's script is not known. State it with the annotations kubeloupe/run-seconds and kubeloupe/exit-code.
+    [root] A container has runAsNonRoot and the user 0. A real kubelet refuses to start it, which is not simulated.
+    [zone] The schedule of a CronJob is read in UTC, and not in its time zone.
     [unavailable] The maxUnavailable of a StatefulSet is not simulated.
     [policy] An admission policy may refuse the Pods, and its expressions are not evaluated.
     [mutation] A mutating webhook or policy may change the Pods so that they are admitted.

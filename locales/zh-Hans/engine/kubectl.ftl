@@ -88,6 +88,7 @@ shell_no_text_tool = 不模拟 { $command }。请用 -o jsonpath 选择字段，
 kubectl_one_cluster = 模拟中只有一个集群和一个用户，因此上下文只用于选择命名空间。
 kubectl_containers_not_kept = 转储不保留 Pod 模板中的容器。请用 kubectl patch 修改容器。
 shell_maybe_output = “{ $word }”不是命令。如果这一行是示例输出，请只粘贴命令。
+kubectl_restart_not_shown = 真实集群会用新镜像重启该容器，并计入 RESTARTS。此模拟不会这样做。
 kubectl_fields_omitted = 真实集群可能显示更多字段（主要在 status 中），generation 也可能更高。
 kubectl_unknown_program = 模拟不运行程序，因此假定该程序在 10 秒后成功结束。若要改变这一点，请给 Pod 模板加上注解 { $time } 和 { $code }。
 kubectl_secret_values = 模拟不保留 Secret 的值。

@@ -123,7 +123,7 @@ zones_remedy = { $remedy ->
     }
 zones_own_placement = Pod 的位置是调度器在 { $count } 个可用区中可能选择的分布之一。
 zones_real_placement = Pod 的位置是真实的分布，上线或驱逐都可能改变它。转储中没有探针，因此请加上 Pod 就绪所需的时间。
-zones_zonal_disks = 这里假定 ReadWriteOnce 卷像云盘一样，留在其第一个 Pod 所在的可用区。
+zones_zonal_disks = 对于制备器未知的 ReadWriteOnce 卷，这里假定它像云盘一样，留在其第一个 Pod 所在的可用区。
 zones_scope = 这些结果只统计正常工作的 Pod，不涉及流量、法定人数或真实集群的余量。
 zones_idle = { $more ->
     [0] 以下对象目前没有 Pod，因此未列出：{ $names }。

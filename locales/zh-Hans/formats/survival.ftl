@@ -69,7 +69,7 @@ survival_cause = { $cause ->
     [refused-quota] { $detail } 已容不下更多 Pod。
     [missing-key] 缺少键 { $detail }。
     [missing-node] 它的 nodeName 是 { $detail }，而该节点不存在。
-    [in-use] { $detail } 正在另一个节点上使用它的磁盘。这样的上线需要 Recreate 策略。
+    [in-use] { $detail } 正在另一个节点上使用它的磁盘。一块磁盘要求单副本和 Recreate 策略。
     [probe] 它的 { $detail } 探针失败。
     [missing-storage] { $detail } 不存在。
     [missing-volume] 没有可用的卷与它的申领 { $detail } 匹配。
@@ -160,6 +160,8 @@ survival_unsimulated = { $reason ->
     [success] Job 的成功策略没有被模拟。
     [deadline] Pod 的 activeDeadlineSeconds 没有被模拟。
     [command] 容器脚本的结果未知。请用注解 kubeloupe/run-seconds 和 kubeloupe/exit-code 说明。
+    [root] 某个容器同时设置了 runAsNonRoot 和用户 0。真实的 kubelet 会拒绝启动它，而这一点没有被模拟。
+    [zone] CronJob 的时间表按 UTC 解读，而不是按它的时区。
     [unavailable] StatefulSet 的 maxUnavailable 没有被模拟。
     [policy] 某个准入策略可能拒绝这些 Pod，而它的表达式不会被求值。
     [mutation] 某个变更型 Webhook 或策略可能修改这些 Pod，使它们被准入。

@@ -148,7 +148,7 @@ impl<'p> Candidate<'p> {
                 });
                 let spec = Value::from_iter(needed.map(|(key, value)| (key.clone(), value.clone())));
                 let metadata = &references::pod_template(&json).unwrap_or(&json)["metadata"];
-                let metadata = Some(metadata).filter(|_| has_rules);
+                let metadata = has_rules.then_some(metadata);
                 (
                     serde_json::json!({ "metadata": metadata, "spec": spec }),
                     cx.is_whole(workload) && !is_drawn,

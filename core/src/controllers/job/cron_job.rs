@@ -91,10 +91,29 @@ fn sync_cron_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             cleanup::delete(cx, Rule("CTL-58"), job, Policy::Background);
         }
     }
+    if depends_on_time_zone(spec) {
+        cx.plan.unsimulated = Some("zone");
+    }
     create_job(cx, cron_job, job_key, &spec["jobTemplate"], due, is_background)?;
     let status = json!({ "lastScheduleTime": format_api_time(due) });
     cx.update_fields(Some(Rule("CTL-57")), cron_job, &json!({ "status": status }));
     Some(())
+}
+
+/// Schedules are read in UTC. This tells whether that can make a difference to the one in this `spec`.
+pub fn depends_on_time_zone(spec: &Value) -> bool {
+    let mut hours_and_days = json_str(&spec["schedule"]).split_whitespace().skip(1);
+    let is_daily = [
+        "@daily",
+        "@midnight",
+        "@weekly",
+        "@monthly",
+        "@yearly",
+        "@annually",
+    ]
+    .contains(&json_str(&spec["schedule"]));
+    !spec["timeZone"].as_str().unwrap_or("UTC").ends_with("UTC")
+        && (is_daily || !hours_and_days.all(|field| field == "*"))
 }
 
 /// Upstream: `getJobFromTemplate2`.

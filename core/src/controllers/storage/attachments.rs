@@ -174,6 +174,7 @@ pub(crate) fn assumed_disks<'a>(cx: &mut ReconcileContext<'a>, pod: &Object) -> 
         let volume = disks::volume_of(cx, claim)
             .filter(|volume| cx.config.has_zonal_volumes() || !cx.is_from_snapshot(volume))?;
         (!has_attachment(cx, volume)
+            && !allows_multi_attach(&cx.fields(claim)["spec"])
             && matches!(disks::reach(cx, claim, Some(volume)), Reach::Zone | Reach::Region))
         .then_some(claim)
     });

@@ -23,10 +23,17 @@ pub(crate) fn node_affinity(volume: &Value) -> &Value {
 /// The nodes that can use the claim's volume. A ReadWriteOnce volume of an unknown provisioner is assumed to be a zonal
 /// disk.
 pub(crate) fn reach(cx: &mut ReconcileContext<'_>, claim: &Object, volume: Option<&Object>) -> Reach {
+    known_reach(cx, claim, volume).unwrap_or(Reach::Zone)
+}
+
+/// Like [`reach`], without the assumption.
+pub(crate) fn known_reach(
+    cx: &mut ReconcileContext<'_>,
+    claim: &Object,
+    volume: Option<&Object>,
+) -> Option<Reach> {
     let fields = cx.fields(claim);
-    if attachments::allows_multi_attach(&fields["spec"]) {
-        return Reach::Shared;
-    }
+    let is_shared = attachments::allows_multi_attach(&fields["spec"]);
     let is_provisioned = volume.is_none_or(|volume| is_provisioned(cx, volume));
     let class = volume_matching::storage_class_of(cx, &fields["spec"]).filter(|_| is_provisioned);
     let class = class.map(|class| cx.fields(class)).unwrap_or_default();
@@ -35,11 +42,11 @@ pub(crate) fn reach(cx: &mut ReconcileContext<'_>, claim: &Object, volume: Optio
         .as_str()
         .or(volume["spec"]["csi"]["driver"].as_str());
     let is_disk = is_provisioned && volume["spec"]["nfs"].is_null();
-    reach_of(provisioner.unwrap_or_default(), &class).unwrap_or(if is_disk {
-        Reach::Zone
-    } else {
-        Reach::Shared
-    })
+    match reach_of(provisioner.unwrap_or_default(), &class) {
+        // No access mode takes a disk out of its zone.
+        Some(reach) if !is_shared || reach == Reach::Zone => Some(reach),
+        _ => (is_shared || !is_disk).then_some(Reach::Shared),
+    }
 }
 
 /// The node selector for the `allowedTopologies` of the claim's class, unless that has not provisioned the volume.

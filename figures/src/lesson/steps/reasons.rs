@@ -201,9 +201,8 @@ impl Comparison<'_> {
 
     fn pending_pod(&self) -> Option<String> {
         let world = self.world();
-        let mut pods = self
-            .shown(POD)
-            .filter(|pod| is_unready(pod) && node_of(pod) == Some(Name::EMPTY));
+        let is_waiting = |pod: &Object| node_of(pod) == Some(Name::EMPTY) || world.is_start_blocked(pod);
+        let mut pods = self.shown(POD).filter(|pod| is_unready(pod) && is_waiting(pod));
         let pod = pods.find(|pod| self.earlier(pod).is_none())?;
         let cause = describe_pending_pod(world, pod, self.lang)?;
         Some(tr!(

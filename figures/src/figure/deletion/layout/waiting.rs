@@ -29,7 +29,8 @@ pub(super) fn waiting_pods(model: &Model, places: &[Place]) -> Vec<(usize, Range
         .collect()
 }
 
-/// Puts each Pod as near to its later place as the Pods that wait with it allow.
+/// Puts each Pod as near to its later place as the Pods that wait with it allow. If there is room, it also leaves the
+/// way free for the arrows of the Pods below.
 pub(super) fn place(layout: &mut GraphLayout, pods: &[(usize, Range<usize>)], row: Rect) {
     for (index, (pod, positions)) in pods.iter().enumerate() {
         let earlier = pods[..index]
@@ -40,19 +41,34 @@ pub(super) fn place(layout: &mut GraphLayout, pods: &[(usize, Range<usize>)], ro
             y: row.y,
             ..layout.placements[*pod].rect
         };
-        let beside = taken
+        let placed = layout
+            .placements
             .iter()
-            .flat_map(|other| [other.right() + GAP, other.x - GAP - own.width]);
-        let free = [own.x]
-            .into_iter()
-            .chain(beside)
-            .map(|x| Rect { x, ..own })
-            .filter(|rect| {
-                row.x <= rect.x
-                    && rect.right() <= row.right()
-                    && taken.iter().all(|other| !other.intersects(rect))
-            });
-        let nearest = free.min_by_key(|rect| (rect.x - own.x).abs() as i64);
-        layout.placements[*pod].waiting_rect = Some(nearest.unwrap_or(own));
+            .enumerate()
+            .filter(|(other, at)| other != pod && at.place.is_some() && !at.is_heading);
+        let arrows = placed.map(|(_, at)| Rect {
+            x: at.rect.centre().x - GAP,
+            width: 2.0 * GAP,
+            ..own
+        });
+        let with_arrows = Vec::from_iter(taken.iter().copied().chain(arrows));
+        let free = nearest_free(own, &with_arrows, row).or_else(|| nearest_free(own, &taken, row));
+        layout.placements[*pod].waiting_rect = Some(free.unwrap_or(own));
     }
+}
+
+fn nearest_free(own: Rect, taken: &[Rect], row: Rect) -> Option<Rect> {
+    let beside = taken
+        .iter()
+        .flat_map(|other| [other.right() + GAP, other.x - GAP - own.width]);
+    let free = [own.x]
+        .into_iter()
+        .chain(beside)
+        .map(|x| Rect { x, ..own })
+        .filter(|rect| {
+            row.x <= rect.x
+                && rect.right() <= row.right()
+                && taken.iter().all(|other| !other.intersects(rect))
+        });
+    free.min_by_key(|rect| (rect.x - own.x).abs() as i64)
 }
