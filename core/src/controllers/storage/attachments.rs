@@ -171,11 +171,11 @@ pub(crate) fn assumed_disks<'a>(cx: &mut ReconcileContext<'a>, pod: &Object) -> 
     let disks = mounts.iter().filter_map(|mount| {
         let claim = cx.get(mount.claim)?;
         // A dump shows by its VolumeAttachments which of its volumes are disks.
-        let volume = disks::volume_of(cx, claim)
-            .filter(|volume| cx.config.has_zonal_volumes() || !cx.is_from_snapshot(volume))?;
-        (!has_attachment(cx, volume)
+        let volume = disks::volume_of(cx, claim);
+        ((cx.config.has_zonal_volumes() || !cx.is_from_snapshot(volume.unwrap_or(claim)))
+            && volume.is_none_or(|volume| !has_attachment(cx, volume))
             && !allows_multi_attach(&cx.fields(claim)["spec"])
-            && matches!(disks::reach(cx, claim, Some(volume)), Reach::Zone | Reach::Region))
+            && matches!(disks::reach(cx, claim, volume), Reach::Zone | Reach::Region))
         .then_some(claim)
     });
     disks.collect()
