@@ -77,7 +77,7 @@ test("one line counts and opens all notes", async (t) => {
   const page = await open(t);
   await openFiles(page, fileURLToPath(new URL("../reports/287-fourth-note-is-hidden.yaml", import.meta.url)));
   await page.locator(".input-notes summary", { hasText: "4 notes" }).click();
-  await shows(page, ".input-notes li", "HorizontalPodAutoscaler");
+  await shows(page, ".input-notes li", "Deployment mail");
 });
 
 test("the collector stays in view while a long picture scrolls", async (t) => {

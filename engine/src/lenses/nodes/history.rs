@@ -131,6 +131,8 @@ pub struct PodHistory {
     /// The position from which it is drawn on its node. The simulation binds a Pod only when it is ready, so for a Pod
     /// that did not have to wait for a node, this is its creation.
     pub placed_at: usize,
+    /// Whether the Pod is without a node for a second or more.
+    pub waits_for_node: bool,
     pub is_daemon: bool,
     /// The index of its workload in [`NodeHistory::survival`].
     pub workload: Option<usize>,

@@ -5,7 +5,7 @@ use super::history::{PodHistory, PodSample, TimeSeries};
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::node_lifecycle::PodId;
 use kubeloupe_core::controllers::workloads::ready_since;
-use kubeloupe_core::object::{Facts, Name, Object, PodPhase, Time};
+use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::survival::Survival;
 
@@ -16,6 +16,8 @@ pub(super) struct PodTracker {
     /// For each node, the index of the Pod that last occupied each slot in the node's box.
     slots: Vec<Vec<usize>>,
     max_pods: usize,
+    /// When each Pod was first seen.
+    first_seen: Vec<Time>,
 }
 
 impl PodTracker {
@@ -24,6 +26,7 @@ impl PodTracker {
             indexes: Map::default(),
             slots: vec![Vec::new(); node_count],
             max_pods,
+            first_seen: Vec::new(),
         }
     }
 
@@ -57,6 +60,7 @@ impl PodTracker {
             } else if index == pods.len() {
                 pods.push(new_pod_history(world, &history.survival, pod, !is_first_sample));
                 samples.push(PodSample::Removed);
+                self.first_seen.push(world.now());
             }
             samples[index] = match timers.get(&PodId::of(pod)) {
                 _ if pod.meta.is_deleting() => PodSample::Terminating,
@@ -74,6 +78,7 @@ impl PodTracker {
                 && let Some(node) = history.roster.node_index(facts.node)
             {
                 pods[index].placed_at = position;
+                pods[index].waits_for_node = world.now() >= self.first_seen[index] + Duration::from_secs(1);
                 pods[index].node_and_slot = Some((node, self.assign_slot(node, index, pods)));
             }
         }
@@ -125,6 +130,7 @@ fn new_pod_history(world: &World, survival: &Survival, pod: &Object, is_new: boo
         owner: owner.map(|owner| owner.uid),
         is_daemon: owner.is_some_and(|owner| names.text(owner.kind) == "DaemonSet"),
         placed_at: usize::MAX,
+        waits_for_node: true,
         end: None,
         end_causes: None,
         restarts: Vec::new(),

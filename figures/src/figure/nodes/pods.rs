@@ -56,12 +56,7 @@ pub(super) fn format_countdown(scene: &Scene<'_>, eviction_time: Time, is_short:
 
 /// The height of the row of Pods without a node. It is 0 if no Pod of the run waits for one.
 pub(super) fn unscheduled_height(history: &NodeHistory) -> f64 {
-    let waits = |pod: &PodHistory| {
-        pod.samples
-            .iter()
-            .next()
-            .is_some_and(|first| first.0 < pod.placed_at && !pod.is_elsewhere)
-    };
+    let waits = |pod: &PodHistory| pod.waits_for_node && !pod.is_elsewhere;
     if history.pods.iter().any(waits) { 30.0 } else { 0.0 }
 }
 
@@ -69,7 +64,7 @@ pub(super) fn draw_unscheduled(scene: &Scene<'_>, drawing: &mut Drawing) {
     let (area, pods) = (scene.layout.unscheduled, scene.history.pods.iter().enumerate());
     let pods = pods.filter(|(_, pod)| pod.node_at(scene.frame.new_pods_step).is_none() && !pod.is_elsewhere);
     let pods = Vec::from_iter(pods.filter_map(|(index, pod)| Some((index, visible_sample(scene, pod)?))));
-    if pods.is_empty() {
+    if pods.is_empty() || unscheduled_height(scene.history) == 0.0 {
         return;
     }
     let (text, size) = (
