@@ -35,8 +35,12 @@ const WASM_OPT_FLAGS: [&str; 4] = [
     "0",
 ];
 
-/// LLVM also inlines every function that has one caller. This flag excludes those with a large stack frame.
-const OPTIMISED_RUSTFLAGS: [&str; 1] = ["-Cllvm-args=-inline-max-stacksize=32"];
+/// LLVM also inlines every function that has one caller. The first flag excludes those with a large stack frame. The
+/// second limits the size of the functions that `#[inline]` copies into their callers, which is generous even at "s".
+const OPTIMISED_RUSTFLAGS: [&str; 2] = [
+    "-Cllvm-args=-inline-max-stacksize=32",
+    "-Cllvm-args=-inlinehint-threshold=100",
+];
 
 /// The WebAssembly features that the compiler uses.
 const WASM_FEATURES: [&str; 8] = [
