@@ -64,6 +64,8 @@ pub(super) struct Layout {
     pub legend: Legend,
     /// The row of the Pods that have no node. Like the following parts, it has no height if the run does not need it.
     pub unscheduled: Rect,
+    /// Whether that row replaces the legend while it has Pods, which is only for an instant.
+    pub is_unscheduled_on_legend: bool,
     pub budgets: BudgetRows,
     pub panel: Rect,
     pub lanes: WorkloadLanes,
@@ -315,10 +317,18 @@ impl Layout {
             top += lanes.area.height + PART_GAP;
         }
         let is_beside_marks = !is_beside_clock && lanes.free_corner().is_some();
+        let is_unscheduled_on_legend = is_interactive
+            && !is_beside_marks
+            && build_legend((true, true)).height > 0.0
+            && history
+                .pods
+                .iter()
+                .all(|pod| !pod.waits_for_node || pod.is_elsewhere);
         let needs_room = is_interactive && lanes.area.height > 0.0;
         let lower_parts = Vec::from_iter(
             [
-                (!is_beside_clock && !is_beside_marks).then_some(&mut unscheduled),
+                (!is_beside_clock && !is_beside_marks && !is_unscheduled_on_legend)
+                    .then_some(&mut unscheduled),
                 (!are_lanes_first).then_some(&mut lanes.area),
                 Some(&mut budgets.area),
                 Some(&mut panel),
@@ -421,6 +431,7 @@ impl Layout {
             .map(|tiles| (!tiles.lease_bars.is_empty(), tiles.pods.is_some()));
         let mut legend = build_legend(legend_contents.unwrap_or_default());
         legend.origin = Point::new(margin + 2.0, zones_bottom);
+        let legend_area = Rect::new(margin, zones_bottom + 2.0, inner_width, legend.height.min(30.0));
         let mut y = zones_bottom + legend.height;
         for part in lower_parts {
             part.y = y + PART_GAP;
@@ -436,9 +447,11 @@ impl Layout {
             threshold_height,
             has_zones,
             has_button_below,
+            is_unscheduled_on_legend,
             unscheduled: lanes
                 .free_corner()
                 .filter(|_| is_beside_marks)
+                .or(is_unscheduled_on_legend.then_some(legend_area))
                 .unwrap_or(unscheduled),
             budgets,
             panel,

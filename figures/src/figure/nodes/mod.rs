@@ -156,7 +156,7 @@ impl<'a> ZonePicture<'a> {
         header::draw(&scene, &mut drawing);
         layout.budgets.draw(&scene, &mut drawing);
         panel::draw(&scene, &mut drawing);
-        pods::draw_unscheduled(&scene, &mut drawing);
+        let has_unscheduled = pods::draw_unscheduled(&scene, &mut drawing);
         for index in (0..history.zones.len()).filter(|_| layout.has_zones) {
             match layout.is_strip[index] {
                 true => zone::draw_strip(&scene, &mut drawing, index),
@@ -177,7 +177,9 @@ impl<'a> ZonePicture<'a> {
             (frame.pods_step, frame.moment.time),
             lang,
         );
-        layout.legend.draw(&mut drawing);
+        if !(has_unscheduled && layout.is_unscheduled_on_legend) {
+            layout.legend.draw(&mut drawing);
+        }
         drain::draw_request(&scene, &mut drawing);
         drawing
     }

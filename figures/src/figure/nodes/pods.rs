@@ -54,18 +54,24 @@ pub(super) fn format_countdown(scene: &Scene<'_>, eviction_time: Time, is_short:
     }
 }
 
-/// The height of the row of Pods without a node. It is 0 if no Pod of the run waits for one.
+/// The height of the row of Pods without a node. It is 0 if every Pod of the run has one from the start.
 pub(super) fn unscheduled_height(history: &NodeHistory) -> f64 {
-    let waits = |pod: &PodHistory| pod.waits_for_node && !pod.is_elsewhere;
+    let waits = |pod: &PodHistory| {
+        pod.samples
+            .iter()
+            .next()
+            .is_some_and(|first| first.0 < pod.placed_at && !pod.is_elsewhere)
+    };
     if history.pods.iter().any(waits) { 30.0 } else { 0.0 }
 }
 
-pub(super) fn draw_unscheduled(scene: &Scene<'_>, drawing: &mut Drawing) {
+/// Returns whether there are such Pods.
+pub(super) fn draw_unscheduled(scene: &Scene<'_>, drawing: &mut Drawing) -> bool {
     let (area, pods) = (scene.layout.unscheduled, scene.history.pods.iter().enumerate());
     let pods = pods.filter(|(_, pod)| pod.node_at(scene.frame.new_pods_step).is_none() && !pod.is_elsewhere);
     let pods = Vec::from_iter(pods.filter_map(|(index, pod)| Some((index, visible_sample(scene, pod)?))));
-    if pods.is_empty() || unscheduled_height(scene.history) == 0.0 {
-        return;
+    if pods.is_empty() {
+        return false;
     }
     let (text, size) = (
         tr!(scene.lang, node_pending_pods, count = pods.len()),
@@ -109,6 +115,7 @@ pub(super) fn draw_unscheduled(scene: &Scene<'_>, drawing: &mut Drawing) {
             group.text(scene.text_line(&scene.history.pods[index].short_name, 15.0, 4.5, Ink::Text));
         }
     }
+    true
 }
 
 /// Adds the empty group of a Pod, which is a button in the app.
