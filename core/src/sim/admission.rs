@@ -1,4 +1,4 @@
-//! Passes each new object through admission control, whoever creates it, and lets refused pods be tried again.
+//! Runs admission control for every new object, and retries the pods that it has refused.
 
 use super::{Effects, World};
 use crate::controllers::admission::pod_security::{self, compliance};

@@ -1,4 +1,4 @@
-//! Records where a run meets something that is not simulated, and that can change what becomes of a workload.
+//! Records where a run depends on an unsimulated feature that can change a workload's result.
 
 use super::World;
 use crate::controllers::ReconcileContext;

@@ -70,7 +70,7 @@ pub struct Workload {
     lost_node: Option<Name>,
     /// Whether a volume that is assumed to belong to one zone has kept a Pod Pending.
     awaits_zonal_disk: bool,
-    /// Whether the run has met something that is not simulated, and that decides what becomes of its Pods.
+    /// Whether the result depends on a feature that is not simulated.
     is_unknown: bool,
     /// Where all its Pods were when it first went down.
     exposure: Option<Exposure>,
