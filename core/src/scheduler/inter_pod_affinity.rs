@@ -77,7 +77,7 @@ impl InterPodAffinity {
             .iter()
             .filter(|node| node.has_affinity || !rules.affinity.is_null())
         {
-            for (other, other_rules) in &node.pods {
+            for (other, other_rules, count) in node.replicas() {
                 if !required.is_empty() && is_attracted_by(other) {
                     let domains = state
                         .required_keys
@@ -86,24 +86,25 @@ impl InterPodAffinity {
                     state.attracting.extend(domains);
                 }
                 if !rules.affinity.is_null() {
-                    state.add_terms(cx, node, &rules.affinity, [pod, other], false);
+                    state.add_terms(cx, node, &rules.affinity, [pod, other], count, false);
                 }
                 if !other_rules.affinity.is_null() {
-                    state.add_terms(cx, node, &other_rules.affinity, [other, pod], true);
+                    state.add_terms(cx, node, &other_rules.affinity, [other, pod], count, true);
                 }
             }
         }
         state
     }
 
-    /// Adds the terms of `owner` that select `target`. One of the two is on `node`, and `is_existing` says that it is
-    /// the owner.
+    /// Adds the terms of `owner` that select `target`. One of the two has `count` replicas on `node`, and
+    /// `is_existing` says that it is the owner.
     fn add_terms(
         &mut self,
         cx: &ReconcileContext<'_>,
         node: &NodeInfo,
         affinity: &Value,
         [owner, target]: [&Object; 2],
+        count: i64,
         is_existing: bool,
     ) {
         let domain = |term: &Value| {
@@ -124,7 +125,7 @@ impl InterPodAffinity {
         let hard = json_array(&attraction[REQUIRED]).iter().filter(|_| is_existing);
         for (term, weight) in preferred.chain(hard.map(|term| (term, HARD_AFFINITY_WEIGHT))) {
             if let Some(domain) = domain(term) {
-                *self.weights.entry(domain).or_default() += weight;
+                *self.weights.entry(domain).or_default() += weight * count;
             }
         }
     }

@@ -121,16 +121,31 @@ impl NodeInfo {
                 .iter()
                 .flat_map(|info| &info.pods)
                 .find(|(other, _)| other.meta.uid == pod.meta.uid);
-            let rules = known.map_or_else(|| PodRules::shared(cx, pod), |(_, rules)| rules.clone());
+            let mut rules = known.map_or_else(|| PodRules::shared(cx, pod), |(_, rules)| rules.clone());
+            let replica = info.pods.iter().rposition(|(other, other_rules)| {
+                other.meta.labels == pod.meta.labels
+                    && (Arc::ptr_eq(other_rules, &rules) || *other_rules == rules)
+            });
+            if let Some(index) = replica {
+                rules = info.pods[index].1.clone();
+            }
             info.requested.merge(&rules.requests, i64::saturating_add);
             info.non_zero_requested
                 .merge(&rules.non_zero_requests.0, i64::saturating_add);
             info.has_affinity |= !rules.affinity.is_null();
-            info.pods.push((cx.shared(pod), rules));
+            let place = replica.map_or(info.pods.len(), |index| index + 1);
+            info.pods.insert(place, (cx.shared(pod), rules));
         }
         let info = Arc::new(info);
         cx.node_infos.nodes.insert(node.meta.name, (info.clone(), true));
         info
+    }
+
+    /// One pod for each group with the same labels and rules, and the size of that group.
+    pub(super) fn replicas(&self) -> impl Iterator<Item = (&Object, &PodRules, i64)> {
+        self.pods
+            .chunk_by(|a, b| Arc::ptr_eq(&a.1, &b.1) && a.0.meta.labels == b.0.meta.labels)
+            .map(|group| (&*group[0].0, &*group[0].1, group.len() as i64))
     }
 
     pub(super) fn label(&self, key: Name) -> Option<Name> {

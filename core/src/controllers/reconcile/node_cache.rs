@@ -32,14 +32,14 @@ pub(crate) struct NodeInfo {
     pub requested: Amounts,
     /// The sum of [`PodRules::non_zero_requests`].
     pub non_zero_requested: Amounts,
-    /// The pods that have not finished, including terminating ones.
+    /// The pods that have not finished, including terminating ones. Equal replicas are adjacent, and share their rules.
     pub pods: Vec<(Arc<Object>, Arc<PodRules>)>,
     /// Whether one of `pods` has affinity rules (upstream: `PodsWithAffinity`).
     pub has_affinity: bool,
 }
 
 /// The parts of a pod's spec that concern other pods.
-#[derive(Debug)]
+#[derive(PartialEq, Debug)]
 pub(crate) struct PodRules {
     /// A copy of the pod's namespace, so that a search of all nodes need not read the pods of other namespaces.
     pub namespace: Name,
@@ -51,7 +51,7 @@ pub(crate) struct PodRules {
     pub non_zero_requests: Amounts,
 }
 
-#[derive(Debug)]
+#[derive(PartialEq, Debug)]
 pub(crate) struct HostPort {
     pub number: u64,
     pub protocol: String,
@@ -60,5 +60,5 @@ pub(crate) struct HostPort {
 }
 
 /// The amount of each resource, in thousandths of its unit.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Amounts(pub(crate) Vec<(Name, i64)>);
