@@ -252,21 +252,3 @@ fn figures_of_83ed94b2_mean_the_same() {
 fn figures_of_712eebc4_mean_the_same() {
     assert_same_meaning("712eebc4");
 }
-
-#[test]
-fn tmp_frozen_lessons() {
-    for release in std::fs::read_dir("../tests/compat").unwrap() {
-        let Ok(files) = std::fs::read_dir(release.unwrap().path().join("lessons")) else {
-            continue;
-        };
-        for file in files {
-            let path = file.unwrap().path();
-            let text = read_to_string(&path).unwrap();
-            if let Err(error) = read_strictly(&text) {
-                println!("FROZEN {path:?} {error}");
-            } else {
-                println!("fine {path:?}");
-            }
-        }
-    }
-}
