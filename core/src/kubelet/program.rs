@@ -17,6 +17,8 @@ pub const MISSING_IMAGE_ANNOTATION: &str = "kubeloupe/missing-image";
 const DEFAULT_SECONDS: u32 = 10;
 /// People write `sleep 3600` to keep a pod running, and a run would skip ahead to its end.
 const MAX_SECONDS: u32 = 599;
+/// An init container is meant to end, so only a much longer time is taken for that idiom.
+const MAX_INIT_SECONDS: u32 = 3_599;
 /// A container that runs for longer between its restarts is not shown as crashing.
 const MAX_CRASH_SECONDS: u32 = 10;
 
@@ -175,6 +177,16 @@ fn command_words(container: &Value) -> impl Iterator<Item = &str> {
         .map(json_str)
 }
 
+/// Whether the container's script seems to remove a file that one of its probes reads. Files are not simulated.
+fn removes_probed_file(container: &Value) -> bool {
+    let probes = ["livenessProbe", "readinessProbe"].iter();
+    let mut probed = probes.flat_map(|key| command_words(&container[key]["exec"]).skip(1));
+    probed.any(|path| {
+        let mut commands = command_words(container).flat_map(|script| script.split([';', '&', '\n']));
+        commands.any(|command| command.trim_start().starts_with("rm ") && command.contains(path))
+    })
+}
+
 fn base_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
 }
@@ -215,8 +227,9 @@ impl Behaviour {
         } else {
             Program::of(container)
         };
+        let longest = if is_init { MAX_INIT_SECONDS } else { MAX_SECONDS };
         let mut exit = match program {
-            Program::Exits { seconds, code } => (seconds <= MAX_SECONDS).then_some((seconds, code)),
+            Program::Exits { seconds, code } => (seconds <= longest).then_some((seconds, code)),
             Program::RunsForever => None,
             _ if is_init => Some((0, 0)),
             _ => is_in_job.then_some((DEFAULT_SECONDS, 0)),
@@ -228,7 +241,7 @@ impl Behaviour {
             Program::Conditional => may_end || command_words(container).any(|word| word.contains("exit")),
             Program::Exits { .. } => (is_init || is_in_job) && exit.is_none(),
             _ => false,
-        };
+        } || removes_probed_file(container);
 
         let (time, code) = (
             marks[RUN_TIME_ANNOTATION].as_str(),

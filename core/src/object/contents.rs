@@ -15,6 +15,8 @@ use serde_json::Value;
 pub struct Contents {
     /// Set if a user wrote the cluster.
     pub authorship: Option<Authorship>,
+    /// The UIDs of the initial objects that an API server would have refused. They are shown, but no pod can use them.
+    pub refused: Set<Name>,
     /// The state with which a new world's API server starts.
     pub generated: Arc<GeneratedNames>,
     /// The API version and the elements' kind of each empty typed list in the input.

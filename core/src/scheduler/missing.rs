@@ -49,7 +49,7 @@ impl MissingRequirement {
         let mut unbound_claim = None;
         for mount in volumes::mounts(cx, pod) {
             match cx.get(mount.claim) {
-                None if cx.is_missing(mount.claim) => {
+                _ if cx.is_missing(mount.claim) => {
                     return Some(Self::Claim(cx.text(mount.claim.name).into()));
                 }
                 Some(claim)

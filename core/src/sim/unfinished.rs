@@ -272,7 +272,7 @@ fn pending_reason(cx: &mut ReconcileContext<'_>, pod: &Object) -> PendingReason 
     for mount in volumes::mounts(cx, pod).iter().filter(|_| !has_node) {
         match cx.get(mount.claim) {
             Some(claim) if claim.meta.is_deleting() => return PendingReason::ClaimTerminating(mount.claim),
-            None if cx.is_missing(mount.claim) => {
+            _ if cx.is_missing(mount.claim) => {
                 return PendingReason::ClaimGone(mount.claim);
             }
             Some(_) | None => {}

@@ -140,3 +140,42 @@ fn zonal_disk_serves_one_node_and_stays_in_its_zone_in_any_access_mode() {
     assert_eq!(with_mode("ReadWriteOnce", 2), (Some(1), json!("down")));
     assert_eq!(with_mode("ReadWriteMany", 1), (None, json!("down")));
 }
+
+#[test]
+fn refused_claim_or_config_map_starts_no_pod() {
+    let quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {requests.storage: 1Mi, configmaps: 2}}}";
+    let [first, second] = ["first", "second"]
+        .map(|name| format!("{{apiVersion: v1, kind: ConfigMap, metadata: {{name: {name}}}}}"));
+    let reader = |name: &str| {
+        let spec = format!("containers: [{{envFrom: [{{configMapRef: {{name: {name}}}}}]}}]");
+        workload("Deployment", name, 1, &spec).to_string()
+    };
+    let manifests = [
+        quota.into(),
+        CLAIM.into(),
+        first,
+        second,
+        workload("Deployment", "db", 1, &mounts("data")).to_string(),
+        reader("first"),
+        reader("second"),
+    ];
+    check(
+        &manifests.join("\n---\n"),
+        expect![[r#"
+        Deployment default/first (interrupted): Down for about 6 minutes. Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min.
+        Deployment default/db (unready): Never started. Its claim data is missing or Terminating.
+        Deployment default/second (unready): Never started. ConfigMap second is missing.
+    "#]],
+    );
+}
+
+#[test]
+fn init_container_that_takes_long_still_ends() {
+    let init = r#"initContainers: [{name: restore, image: busybox, command: [sleep, "900"]}]"#;
+    check(
+        &workload("Deployment", "db", 1, init).to_string(),
+        expect![[r#"
+        Deployment default/db (interrupted): Down for about 21 minutes. Its only Pod is in one zone. A replacement takes about 15 minutes to start.
+    "#]],
+    );
+}

@@ -17,10 +17,12 @@ impl ReconcileContext<'_> {
         self.own_or_controller_key(pod, REPLICA_SET).is_some()
     }
 
-    /// Whether the object certainly does not exist: the run has deleted it, or the input would have listed it.
+    /// Whether the object certainly does not exist: the run has deleted it, an API server would have refused it, or the
+    /// input would have listed it.
     pub(crate) fn is_missing(&self, key: ObjectKey) -> bool {
         if let Some(entry) = self.cache.entries.get(&key) {
-            return entry.deleted_at.is_some();
+            return entry.deleted_at.is_some()
+                || self.cluster.contents.refused.contains(&entry.object.meta.uid);
         }
         let is_in_new_namespace = || {
             let namespace = self

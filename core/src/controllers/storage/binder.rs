@@ -137,6 +137,9 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             .is_empty()
             .then(|| volume_phases::bind_deleted_claim(cx, key))?;
     };
+    if cx.is_missing(key) {
+        return None;
+    }
     volume_phases::update_claim(cx, claim, &volumes)?;
     if let Some(volume) = disks::volume_of(cx, claim).filter(|volume| cx.get(volume.key()).is_some())
         && disks::node_affinity(&cx.fields(volume)).is_null()

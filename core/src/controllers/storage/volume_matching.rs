@@ -154,8 +154,11 @@ fn can_access_volume(cx: &mut ReconcileContext<'_>, pod: &Object, volume_spec: &
 /// `Filter` in its VolumeBinding plugin).
 pub(crate) fn awaits_claim(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     volumes::mounts(cx, pod).iter().any(|mount| {
+        if cx.is_missing(mount.claim) {
+            return true;
+        }
         let Some(claim) = cx.get(mount.claim) else {
-            return cx.is_missing(mount.claim) || mount.template.is_some() && cx.is_whole(pod);
+            return mount.template.is_some() && cx.is_whole(pod);
         };
         is_unbound(cx, claim) && !can_bind_later(cx, claim, pod)
     })

@@ -68,8 +68,11 @@ pub(super) fn start(scenario: &mut Scenario, provided_nodes: &Set<Name>, should_
     }
     let empty_deployments = drawn::complete(&mut objects);
     register_nodes(&mut objects);
+    let written_count = objects.len();
     add_usual_objects(&mut objects);
-    admit(&mut objects, invalid);
+    admit(&mut objects, invalid, &|index| {
+        index >= written_count || assumed.contains(&index)
+    });
     add_ready_times(&mut objects);
 
     if should_settle {
@@ -232,17 +235,22 @@ fn add_usual_objects(objects: &mut Objects<'_>) {
 }
 
 /// Creates each written object through an API server, and takes over its defaults. An object keeps its UID and its
-/// status. One that is refused is kept as it is written, with a note.
-fn admit(objects: &mut Objects<'_>, mut refusals: Map<usize, String>) {
+/// status. One that is refused is kept as it is written, with a note. `is_supplied` tells which objects the user has not
+/// written.
+fn admit(objects: &mut Objects<'_>, mut refusals: Map<usize, String>, is_supplied: &dyn Fn(usize) -> bool) {
     let scenario = objects.scenario();
     let mut world = new_world(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
     world.assume_namespaces();
     let mut indexes = Vec::from_iter(
         (0..objects.len()).filter(|index| objects.is_whole(*index) && !refusals.contains_key(index)),
     );
-    // A Pod that has started was admitted before any of the rules existed, and a new one must meet them all.
+    // A Pod that has started and a supplied object are older than the rules, whereas a new Pod must meet them all.
     sort_by_key(&mut indexes, |&index| {
-        (is_new_pod(objects, index), !objects.is_kind(index, POD))
+        (
+            is_new_pod(objects, index),
+            !objects.is_kind(index, POD),
+            !is_supplied(index),
+        )
     });
     let mut limited_pods = Vec::new();
     for index in indexes {

@@ -7,7 +7,7 @@ use crate::scenario::{Scenario, read_initial_object};
 use crate::wire::object_json;
 use crate::wire::reference::ObjectRef;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::controllers::internal::kinds::CRON_JOB;
+use kubeloupe_core::controllers::internal::kinds::{CLAIM, CRON_JOB};
 use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_core::object::{Facts, Name, Object};
@@ -164,12 +164,20 @@ impl<'s> Objects<'s> {
     }
 
     /// Adds a note about an object. If it is a workload, its controller then sees no pod template, and ignores it. A
-    /// Pod that has not started never does.
+    /// Pod that has not started never does, and no Pod can use a claim, a ConfigMap or a Secret, unless it has existed
+    /// in a real cluster.
     pub(super) fn keep_idle(&mut self, index: usize, warning: WarningKind) {
         self.add_note(Note::Warning(warning.into()));
         let manifest = self.manifest(index);
         if self.is_kind(index, CRON_JOB) {
             return self.set_drawn(index);
+        } else if [CLAIM, ("", "ConfigMap"), ("", "Secret")]
+            .iter()
+            .any(|&kind| self.is_kind(index, kind))
+        {
+            let meta = &self.scenario.objects[index].meta;
+            let uid = meta.creation_timestamp.is_none().then_some(meta.uid);
+            return self.scenario.cluster.contents_mut().refused.extend(uid);
         } else if manifest["spec"]["template"].is_null()
             && manifest["spec"]["replicas"].is_null()
             && !super::is_new_pod(self, index)
