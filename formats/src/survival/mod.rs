@@ -378,7 +378,16 @@ impl Workload {
                 {
                     complete.cause.clone()
                 }
-                _ if nodes.has_returned(node) => Cause::Returned,
+                // An uncordoned node has not helped, unless a Pod runs there.
+                _ if nodes.has_returned(node)
+                    && (pods.iter().any(|pod| nodes.has_returned(pod.1))
+                        || self
+                            .samples
+                            .iter()
+                            .any(|sample| sample.state.failed_place.is_some())) =>
+                {
+                    Cause::Returned
+                }
                 // A Pod can be ready again before its node has lost the taint.
                 (_, NodeState::Unfit)
                     if pods
