@@ -220,3 +220,32 @@ fn file_that_echo_writes_becomes_the_entries_of_a_config_map() {
     let output = paste("echo -e '# note\\na=1\\nb=2' > a.env\ncreate cm a --from-env-file=a.env\nget cm a -o jsonpath={.data}").output;
     assert!(output.ends_with(r#"{"a":"1","b":"2"}"#), "{output}");
 }
+
+#[test]
+fn pasted_folder_keeps_its_other_objects_when_a_file_is_written() {
+    let map = |name, value| {
+        format!("{{apiVersion: v1, kind: ConfigMap, metadata: {{name: {name}}}, data: {{key: {value}}}}}")
+    };
+    let output = paste(&format!(
+        "cat > app <<EOF\n{}\n---\n{}\nEOF\necho '{}' > app/b.yaml\napply -f app\nget cm a b -o jsonpath={{..key}}",
+        map("a", "old"),
+        map("b", "old"),
+        map("b", "new")
+    ))
+    .output;
+    assert_eq!(output, "configmap/a created\nconfigmap/b created\nold new");
+}
+
+#[test]
+fn script_that_removes_the_file_of_its_probe_gets_a_note() {
+    let notes = |script: &str| {
+        let probe = "livenessProbe: {exec: {command: [cat, /tmp/up]}}";
+        paste(&pod(&format!(
+            r#"containers: [{{name: c, image: busybox, args: [sh, -c, "{script}"], {probe}}}]"#
+        )))
+        .notes
+    };
+    let removed = notes("touch /tmp/up; sleep 30; rm -f /tmp/up; sleep 600");
+    assert!(removed.concat().contains("containers[0]."), "{removed:?}");
+    assert!(notes("touch /tmp/up; sleep 600").is_empty());
+}

@@ -255,6 +255,10 @@ pub enum EventReason {
     CancellingDeletion,
     /// Normal `Scheduled`: the scheduler has bound the pod (CTL-53).
     Scheduled { node: Name },
+    /// Normal `SuccessfulCreate` of a workload other than a ReplicaSet, with the name of its pod or Job.
+    SuccessfulCreate { name: Name },
+    /// Normal `SuccessfulDelete` of such a workload, with the name of its pod.
+    SuccessfulDelete { name: Name },
 }
 
 /// Collects the effects of a step. When collection is disabled, effects are not even constructed.

@@ -137,6 +137,7 @@ impl World {
         effects: &mut Effects,
     ) {
         self.publish_writes();
+        self.log_replica_event(actor, &request.verb, response);
         effects.push(|| {
             Effect::Call(Box::new(Call {
                 by: actor,

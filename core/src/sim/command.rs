@@ -3,9 +3,10 @@
 use super::World;
 use crate::controllers::kinds::REPLICA_SET;
 use crate::controllers::workloads::controller_of;
+use crate::controllers::workloads::deployment::after_rollback;
 use crate::hash::HASH_LABEL;
 use crate::model::{Actor, Command, Effects, Request, Target, Verb};
-use crate::object::{Facts, Object, ObjectMeta, PodTemplate, Reason};
+use crate::object::{Facts, Object, ObjectMeta, PodTemplate, Reason, ReplicaSetFacts};
 use alloc::format;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -34,7 +35,10 @@ impl World {
             }
             (Command::Scale(_), _) => {}
             (Command::Rollback(revision), Facts::Deployment(facts)) => {
-                Arc::make_mut(facts).spec.template = Arc::new(self.revision_to_restore(stored?, revision)?);
+                let (facts, replica_set) = (Arc::make_mut(facts), self.replica_set_at(stored?, revision)?);
+                facts.spec.template = Arc::new(self.revision_to_restore(stored?, revision)?);
+                facts.annotations =
+                    after_rollback(&self.cluster, &facts.annotations, &replica_set.annotations);
             }
             _ => return None,
         }
@@ -42,8 +46,8 @@ impl World {
         Some(Request { target, verb })
     }
 
-    /// The templates of a Deployment's ReplicaSets with their revisions, oldest revision first.
-    pub fn revisions(&self, deployment: &Object) -> Vec<(i64, &PodTemplate)> {
+    /// A Deployment's ReplicaSets with their revisions, oldest revision first.
+    pub fn revisions(&self, deployment: &Object) -> Vec<(i64, &ReplicaSetFacts)> {
         let names = &self.cluster.names;
         let kind = self.cluster.kind_named(REPLICA_SET);
         let replica_sets = kind.into_iter().flat_map(|kind| self.api.of_kind(kind));
@@ -58,20 +62,26 @@ impl World {
                 let mut annotations = facts.annotations.iter();
                 let (_, revision) =
                     annotations.find(|(key, _)| names.text(*key) == "deployment.kubernetes.io/revision")?;
-                Some((names.text(*revision).parse().ok()?, &*facts.spec.template))
+                Some((names.text(*revision).parse().ok()?, &**facts))
             })
             .collect();
         sort_by_key(&mut revisions, |(revision, _)| *revision);
         revisions
     }
 
-    /// The Deployment's template at `revision`, or at the previous revision if it is 0 (kubectl: `deploymentRevision`).
-    pub fn revision_to_restore(&self, deployment: &Object, revision: i64) -> Option<PodTemplate> {
+    /// The Deployment's ReplicaSet at `revision`, or at the previous revision if it is 0 (kubectl: `deploymentRevision`).
+    fn replica_set_at(&self, deployment: &Object, revision: i64) -> Option<&ReplicaSetFacts> {
         let mut revisions = self.revisions(deployment).into_iter();
-        let (_, template) = match revision {
+        let (_, replica_set) = match revision {
             0 => revisions.nth_back(1),
             _ => revisions.find(|(number, _)| *number == revision),
         }?;
+        Some(replica_set)
+    }
+
+    /// The template that a rollback to `revision` gives the Deployment.
+    pub fn revision_to_restore(&self, deployment: &Object, revision: i64) -> Option<PodTemplate> {
+        let template = &*self.replica_set_at(deployment, revision)?.spec.template;
         let labels = template.labels.iter().copied();
         Some(PodTemplate {
             labels: labels

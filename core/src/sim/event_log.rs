@@ -2,7 +2,9 @@
 //! simulation and are not part of its digest.
 
 use super::{Effect, World};
-use crate::object::Time;
+use crate::controllers::workloads::controller_of;
+use crate::model::{Actor, ControllerId, EventReason, EventRecord, Identity, Response, Verb};
+use crate::object::{Name, Time};
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 
@@ -28,6 +30,36 @@ impl EventLog {
 
 #[doc(hidden)]
 impl World {
+    /// Logs that a workload's controller has created or deleted a replica (upstream: `RealPodControl`). The request is
+    /// already an effect, so its Event is not.
+    pub(super) fn log_replica_event(&mut self, actor: Actor, verb: &Verb, response: &Response) -> Option<()> {
+        use ControllerId::{CronJob, Job};
+        let (Actor::StatefulSetController
+        | Actor::DaemonSetController
+        | Actor::ReplicaSetController
+        | Actor::Reconciler(CronJob | Job)) = actor
+        else {
+            return None;
+        };
+        let replica = response.as_object().filter(|_| !self.config.is_settling)?;
+        let is_pod = self.cluster.kinds.get(replica.kind).kind == Name::POD;
+        let name = replica.meta.name;
+        let reason = match verb {
+            Verb::Create(_) if is_pod || actor == Actor::Reconciler(CronJob) => {
+                EventReason::SuccessfulCreate { name }
+            }
+            Verb::Delete(_) if is_pod => EventReason::SuccessfulDelete { name },
+            _ => return None,
+        };
+        // The worker of a ReplicaSet records its own.
+        let owner =
+            controller_of(replica).filter(|owner| self.cluster.names.text(owner.kind) != "ReplicaSet")?;
+        let regarding = Identity::of_reference(owner, replica.meta.namespace);
+        self.event_log
+            .push(self.now, Effect::EventRecorded(EventRecord { regarding, reason }));
+        Some(())
+    }
+
     /// The latest Events, oldest first. Each is an [`Effect::EventRecorded`] or an [`Effect::Workload`].
     pub fn recorded_events(&self) -> impl Iterator<Item = &(Time, Effect)> {
         self.event_log.events.iter().map(|entry| &**entry)

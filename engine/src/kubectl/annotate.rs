@@ -4,6 +4,7 @@ use super::args::Args;
 use super::client::Client;
 use super::label::{Change, parse};
 use super::manifest::manifest;
+use super::rollout::CHANGE_CAUSE;
 use super::select::select;
 use super::{Result, usage_error};
 use kubeloupe_core::object::Object;
@@ -26,7 +27,8 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
 fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overwrite: bool) -> Result {
     let stored = &manifest(client, object)["metadata"]["annotations"];
     let conflicts = Vec::from_iter(changes.iter().filter_map(|&(key, new)| {
-        let old = stored[key].as_str()?;
+        // kubectl always lets the change cause be replaced.
+        let old = stored[key].as_str().filter(|_| key != CHANGE_CAUSE)?;
         (old != new?).then(|| format!("'{key}' already has a value ({old})"))
     }));
     if !overwrite && !conflicts.is_empty() {

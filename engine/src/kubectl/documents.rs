@@ -42,6 +42,11 @@ pub(super) struct Document {
 }
 
 impl Document {
+    fn identity(&self) -> [&Value; 3] {
+        let metadata = &self.manifest["metadata"];
+        [&self.manifest["kind"], &metadata["namespace"], &metadata["name"]]
+    }
+
     /// Records an error about this object, with the line of the field that it names.
     pub(super) fn record_result(&self, client: &mut Client<'_>, result: Result) {
         let is_path = |word: &&str| {
@@ -80,18 +85,29 @@ pub(super) fn read(client: &mut Client<'_>, args: &Args) -> Result<Vec<Document>
         return usage_error("must specify one of -f and -k");
     }
     let mut documents = Vec::new();
-    for path in Vec::from_iter(
-        args.list("filename")
-            .flat_map(|path| files::expand_folder(client, path, &[".yaml", ".yml", ".json"])),
-    ) {
-        let (text, source) = match path.as_str() {
-            "-" => (client.read_stdin(String::new)?, "STDIN"),
-            path => (
-                files::read(client, path, format!("error: the path {path:?} does not exist"))?,
-                path,
-            ),
-        };
-        documents.extend(parse(client, &text, source)?);
+    for argument in args.list("filename") {
+        let paths = files::expand_folder(client, argument, &[".yaml", ".yml", ".json"]);
+        // A folder whose manifests were pasted keeps them, except for the objects that a file in it now has.
+        let pasted = files::find(client, argument).filter(|_| paths != [argument]);
+        let mut pasted = pasted.map_or(Ok(Vec::new()), |text| parse(client, &text, argument))?;
+        for path in paths {
+            let (text, source) = match path.as_str() {
+                "-" => (client.read_stdin(String::new)?, "STDIN"),
+                path => (
+                    files::read(client, path, format!("error: the path {path:?} does not exist"))?,
+                    path,
+                ),
+            };
+            documents.extend(parse(client, &text, source)?);
+            check_count(client, documents.len())?;
+        }
+        pasted.retain(|old| {
+            documents
+                .iter()
+                .all(|new: &Document| new.identity() != old.identity())
+        });
+        // They may include the Namespace of the others.
+        documents.splice(0..0, pasted);
         check_count(client, documents.len())?;
     }
     if documents.is_empty() {

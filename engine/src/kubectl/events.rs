@@ -92,23 +92,26 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
 /// The Event about a refused Pod. The ReplicaSet controller records its own.
 fn refusal_event(client: &Client<'_>, workload: &Object, cause: &str) -> Option<[String; 4]> {
     let name = client.text(workload.meta.name);
-    let message = format!("Error creating: pods \"{name}-\" is forbidden: {cause}");
-    let (source, message) = match client.group_kind(workload.kind).1 {
-        "DaemonSet" => ("daemonset-controller", message),
-        "Job" => ("job-controller", message),
-        "ReplicationController" => ("replication-controller", message),
-        "StatefulSet" => {
-            let pod = format!("{name}-{}", client.controlled_by(workload, POD).len());
-            (
-                "statefulset-controller",
-                format!(
-                    "create Pod {pod} in StatefulSet {name} failed error: pods {pod:?} is forbidden: {cause}"
-                ),
-            )
-        }
-        _ => return None,
+    let kind = client.group_kind(workload.kind).1;
+    let message = if kind == "StatefulSet" {
+        let pod = format!("{name}-{}", client.controlled_by(workload, POD).len());
+        format!("create Pod {pod} in StatefulSet {name} failed error: pods {pod:?} is forbidden: {cause}")
+    } else {
+        format!("Error creating: pods \"{name}-\" is forbidden: {cause}")
     };
-    Some(["Warning", source, "FailedCreate", &message].map(String::from))
+    Some(["Warning", controller_name(kind)?, "FailedCreate", &message].map(String::from))
+}
+
+/// The source of the Events about a workload that is not a Deployment or a ReplicaSet.
+fn controller_name(kind: &str) -> Option<&'static str> {
+    Some(match kind {
+        "CronJob" => "cronjob-controller",
+        "DaemonSet" => "daemonset-controller",
+        "Job" => "job-controller",
+        "ReplicationController" => "replication-controller",
+        "StatefulSet" => "statefulset-controller",
+        _ => return None,
+    })
 }
 
 /// The type, source, reason and message of the Event about a Job that has ended, a container that backs off, or a
@@ -212,6 +215,9 @@ fn describe(client: &Client<'_>, effect: &Effect, time: Time) -> Option<Value> {
                     "taint-eviction-controller"
                 }
                 EventReason::Scheduled { .. } => "default-scheduler",
+                EventReason::SuccessfulCreate { .. } | EventReason::SuccessfulDelete { .. } => {
+                    controller_name(client.text(record.regarding.kind))?
+                }
                 EventReason::RegisteredNode
                 | EventReason::RemovingNode
                 | EventReason::NodeNotReady

@@ -14,6 +14,8 @@ enum Step {
     /// A negative index counts from the end.
     Index(i64),
     AllItems,
+    /// The value itself, and every list and object within it.
+    Descendants,
     /// The items that have a value at the path. With a comparison, whether it must equal the literal or differ from it.
     Filter(Vec<Step>, Option<(bool, Value)>),
 }
@@ -132,6 +134,7 @@ fn select<'v>(steps: &[Step], current: &'v Value) -> std::result::Result<Vec<&'v
         for value in std::mem::take(&mut values) {
             match (step, value) {
                 (Step::Field(name), _) => values.extend(value.get(name)),
+                (Step::Descendants, _) => add_descendants(value, &mut values),
                 (Step::AllItems, Value::Array(items)) => values.extend(items),
                 (&Step::Index(index), Value::Array(items)) => {
                     let length = items.len() as i64;
@@ -152,9 +155,25 @@ fn select<'v>(steps: &[Step], current: &'v Value) -> std::result::Result<Vec<&'v
                 }
                 _ => return Err(Failure::NotAList),
             }
+            if values.len() > MAX_OUTPUT_BYTES {
+                return Err(Failure::TooLong);
+            }
         }
     }
     Ok(values)
+}
+
+/// Upstream: `evalRecursive`. It visits the fields of an object in a random order.
+fn add_descendants<'v>(value: &'v Value, values: &mut Vec<&'v Value>) {
+    let items = value.as_array().into_iter().flatten();
+    let fields = value.as_object().into_iter().flat_map(|fields| fields.values());
+    values.push(value);
+    for child in items
+        .chain(fields)
+        .filter(|child| child.is_array() || child.is_object())
+    {
+        add_descendants(child, values);
+    }
 }
 
 fn passes(values: &[&Value], comparison: Option<&(bool, Value)>) -> std::result::Result<bool, Failure> {
@@ -252,7 +271,9 @@ impl<'t> Parser<'t> {
         let _has_root = self.accept("@") || self.accept("$");
         let mut steps = Vec::new();
         loop {
-            if self.accept(".") {
+            if self.accept("..") {
+                steps.extend([Step::Descendants, self.field()?]);
+            } else if self.accept(".") {
                 steps.push(self.field()?);
             } else if allows_filters && self.accept("[?(") {
                 steps.push(Step::Filter(self.path(false)?, self.comparison()?));

@@ -86,6 +86,24 @@ pub(super) fn undo(client: &mut Client<'_>, args: &Args, object: &Object) -> Res
         format!("skipped rollback (current template already matches revision {revision})")
     } else {
         client.send("rollback", object, json!({ "toRevision": revision }))?;
+        let world = &client.updated_world;
+        let has_cause = |object: &Object| {
+            matches!(&object.facts, Facts::Deployment(facts)
+                if facts.annotations.iter().any(|entry| world.cluster().names.text(entry.0) == CHANGE_CAUSE))
+        };
+        // The restored revision has no change cause, but the stored manifest still does.
+        if has_cause(object)
+            && world
+                .api()
+                .get(&object.key())
+                .is_some_and(|object| !has_cause(object))
+        {
+            client.patch(
+                object,
+                "merge",
+                json!({ "metadata": { "annotations": { CHANGE_CAUSE: null } } }),
+            )?;
+        }
         "rolled back".into()
     };
     client.print(format!("{} {operation}", client.qualified_name(object)));

@@ -52,7 +52,7 @@ fn unsupported_commands_are_reported_and_change_nothing() {
         ),
         ("get cm -o go-template={{.kind}}", "Use JSONPath"),
         ("get cm -o jsonpath={.items", "column 8"),
-        ("get cm -o jsonpath={..name}", "column 3"),
+        ("get cm -o jsonpath={.items[0:2]}", "column 10"),
         ("get cm -o jsonpath={.items[0:2]}", "column 10"),
         ("get cm -o jsonpath={.metadata.*}", "column 12"),
         ("get cm -o jsonpath='{.items[?(@.a>1)]}'", "column 14"),

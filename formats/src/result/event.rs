@@ -33,6 +33,8 @@ impl EventResult {
             EventReason::OwnerRefInvalidNamespace { .. } => ("Warning", "OwnerRefInvalidNamespace"),
             EventReason::RegisteredNode => ("Normal", "RegisteredNode"),
             EventReason::Scheduled { .. } => ("Normal", "Scheduled"),
+            EventReason::SuccessfulCreate { .. } => ("Normal", "SuccessfulCreate"),
+            EventReason::SuccessfulDelete { .. } => ("Normal", "SuccessfulDelete"),
             EventReason::RemovingNode => ("Normal", "RemovingNode"),
             EventReason::NodeNotReady => ("Normal", "NodeNotReady"),
             EventReason::PodNodeNotReady => ("Warning", "NodeNotReady"),

@@ -42,6 +42,18 @@ pub(crate) fn event_message(names: &Names, record: &EventRecord) -> String {
                 [record.regarding.namespace, record.regarding.name, node].map(|name| names.text(name));
             format!("Successfully assigned {namespace}/{name} to {node}")
         }
+        EventReason::SuccessfulCreate { name } | EventReason::SuccessfulDelete { name } => {
+            let (name, owner) = (names.text(name), names.text(record.regarding.name));
+            let (verb, past) = match record.reason {
+                EventReason::SuccessfulCreate { .. } => ("create", "Created"),
+                _ => ("delete", "Deleted"),
+            };
+            match names.text(record.regarding.kind) {
+                "StatefulSet" => format!("{verb} Pod {name} in StatefulSet {owner} successful"),
+                "CronJob" => format!("{past} job {name}"),
+                _ => format!("{past} pod: {name}"),
+            }
+        }
         EventReason::PodNodeNotReady => "Node is not ready".to_owned(),
         EventReason::MarkingForDeletion => format!("Marking for deletion {}", pod_description(names, record)),
         EventReason::CancellingDeletion => {

@@ -25,7 +25,7 @@ kubectl_no_files = This prompt has no files. Use -f - to type or paste a manifes
 kubectl_available_files = You can use these files: { $files }.
 kubectl_drain_waits = kubectl keeps waiting. The drain continues if you remove the cause.
 kubectl_drain_retries_omitted = Further retries are not shown.
-kubectl_jsonpath_unsupported = The JSONPath template is invalid or unsupported at column { $column }. Put it in single quotes. Between braces, you can use .field, \. for a dot in a name, [0], [*], [?(@.a=="b")] (also with != or only a path), quoted text, range and end.
+kubectl_jsonpath_unsupported = The JSONPath template is invalid or unsupported at column { $column }. Put it in single quotes. Between braces, you can use .field, ..field, \. for a dot in a name, [0], [*], [?(@.a=="b")] (also with != or only a path), quoted text, range and end.
 kubectl_jsonpath_not_a_list = The JSONPath template has an index or a filter after a value that is not a list. Check the path with -o json.
 kubectl_jsonpath_output_too_long = The template prints more than { $limit } bytes. Select fewer objects or fields.
 kubectl_unsupported_flag = { $flag } is not supported here. kubectl { $command } --help lists the flags that are.

@@ -25,7 +25,7 @@ kubectl_no_files = 此提示符没有文件。请使用 -f - 输入或粘贴清�
 kubectl_available_files = 可以使用这些文件：{ $files }。
 kubectl_drain_waits = kubectl 仍在等待。消除原因后，腾空会继续。
 kubectl_drain_retries_omitted = 后续的重试没有显示。
-kubectl_jsonpath_unsupported = JSONPath 模板在第 { $column } 列无效或不受支持。请将模板放在单引号中。花括号内可以使用 .field、表示名称中句点的 \.、[0]、[*]、[?(@.a=="b")]（也可以使用 != 或只写路径）、带引号的文本、range 和 end。
+kubectl_jsonpath_unsupported = JSONPath 模板在第 { $column } 列无效或不受支持。请将模板放在单引号中。花括号内可以使用 .field、..field、表示名称中句点的 \.、[0]、[*]、[?(@.a=="b")]（也可以使用 != 或只写路径）、带引号的文本、range 和 end。
 kubectl_jsonpath_not_a_list = JSONPath 模板对不是列表的值使用了索引或过滤器。请用 -o json 检查路径。
 kubectl_jsonpath_output_too_long = 模板的输出超过 { $limit } 字节。请减少所选的对象或字段。
 kubectl_unsupported_flag = 此处不支持 { $flag }。kubectl { $command } --help 会列出支持的标志。

@@ -247,7 +247,7 @@ fn each_script_ends_with_the_same_objects_everywhere() {
         .map(|entry| entry.unwrap().path());
     let paths =
         Vec::from_iter(paths.filter(|path| path.extension().is_some_and(|extension| extension == "txt")));
-    assert_eq!(paths.len(), 24);
+    assert_eq!(paths.len(), 27);
     for path in paths {
         println!("{}", path.display());
         let commands = commands(&std::fs::read_to_string(&path).unwrap());

@@ -126,6 +126,8 @@ fn event_reason_name(reason: EventReason) -> &'static str {
         EventReason::MarkingForDeletion
         | EventReason::CancellingDeletion
         | EventReason::Scheduled { .. }
+        | EventReason::SuccessfulCreate { .. }
+        | EventReason::SuccessfulDelete { .. }
         | EventReason::OwnerRefInvalidNamespace { .. } => "other",
     }
 }

@@ -173,7 +173,7 @@ fn append_to_history(cluster: &mut Cluster, annotations: &mut Annotations, old_r
 
 /// The Deployment's annotations after a rollback (DP-17): its own [`NOT_COPIED`] ones, and the rest from the
 /// ReplicaSet.
-pub(super) fn after_rollback(
+pub(crate) fn after_rollback(
     cluster: &Cluster,
     deployment: &Annotations,
     replica_set: &Annotations,

@@ -18,6 +18,7 @@ mod status;
 mod sync;
 
 pub use crate::model::DeploymentEvent;
+pub(crate) use annotations::after_rollback;
 pub use controller::{ControllerEvent, DeploymentConfig, DeploymentController};
 pub use names::{pod_template_hash, replica_set_name};
 pub use rollout_limits::rolling_update_bounds;
