@@ -1,12 +1,12 @@
 //! Finds the moments at which nodes fail, return or are cordoned.
 
 use super::census::node_of;
-use kubeloupe_core::Map;
 use kubeloupe_core::controllers::internal::is_healthy;
 use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::controllers::node_lifecycle::ZoneKey;
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, NodeFacts, Object, Time};
 use kubeloupe_core::sim::World;
+use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -31,7 +31,11 @@ pub struct Disruption {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct NodeStates(Map<Name, Node>);
+pub(super) struct NodeStates {
+    nodes: Map<Name, Node>,
+    /// The zones in which a node has failed so far.
+    failed_zones: Set<Name>,
+}
 
 #[derive(Clone, Debug)]
 pub(super) struct Node {
@@ -41,7 +45,6 @@ pub(super) struct Node {
     state: NodeState,
     /// Whether its last disruption is over.
     has_returned: bool,
-    has_failed: bool,
 }
 
 pub(super) fn is_ready(node: &NodeFacts) -> bool {
@@ -59,7 +62,7 @@ impl NodeStates {
     ) -> bool {
         let (names, mut has_changed) = (&world.cluster().names, false);
         let earlier = Vec::from_iter(
-            self.0
+            self.nodes
                 .values_mut()
                 .map(|node| std::mem::replace(&mut node.state, NodeState::Deleted)),
         );
@@ -92,15 +95,16 @@ impl NodeStates {
                 facts: facts.clone(),
                 zone: names.text(zone_key.zone).to_owned(),
                 has_returned: known.is_some_and(|node| node.has_returned),
-                has_failed: state == NodeState::Down || known.is_some_and(|node| node.has_failed),
                 zone_key,
                 state,
             };
-            self.0.insert(object.meta.name, node);
+            self.failed_zones
+                .extend((state == NodeState::Down).then_some(zone_key.zone));
+            self.nodes.insert(object.meta.name, node);
         }
-        for ((name, node), old) in Vec::from_iter(self.0.keys().copied())
+        for ((name, node), old) in Vec::from_iter(self.nodes.keys().copied())
             .into_iter()
-            .zip(self.0.values_mut())
+            .zip(self.nodes.values_mut())
             .zip(earlier)
         {
             has_changed |= old != node.state;
@@ -144,7 +148,7 @@ impl NodeStates {
     }
 
     pub(super) fn get(&self, node: Name) -> Option<&Node> {
-        self.0.get(&node)
+        self.nodes.get(&node)
     }
 
     pub(super) fn state(&self, node: Name) -> NodeState {
@@ -156,7 +160,7 @@ impl NodeStates {
     }
 
     pub(super) fn are_undisturbed(&self) -> bool {
-        self.0
+        self.nodes
             .values()
             .all(|node| node.state == NodeState::Healthy && !node.has_returned)
     }
@@ -170,7 +174,7 @@ impl NodeStates {
     }
 
     fn in_zone(&self, zone: &str) -> impl Iterator<Item = &Node> {
-        self.0
+        self.nodes
             .values()
             .filter(move |node| node.zone == zone && node.state != NodeState::Deleted)
     }
@@ -178,7 +182,7 @@ impl NodeStates {
     /// Whether this is a node or a zone in which no Pod can start.
     pub(super) fn is_unavailable(&self, name: Name) -> bool {
         let mut nodes = self
-            .0
+            .nodes
             .iter()
             .filter(|(own, node)| name == **own || name == node.zone_key.zone)
             .peekable();
@@ -201,12 +205,11 @@ impl NodeStates {
 
     /// The one zone that has all these nodes, if nodes have failed only in other zones.
     pub(super) fn only_spared_zone(&self, mut nodes: impl Iterator<Item = Name>) -> Option<String> {
-        let zone = self.zone(nodes.next()?);
-        let mut failed = self.0.values().filter(|node| node.has_failed).peekable();
-        (!zone.is_empty()
-            && nodes.all(|node| self.zone(node) == zone)
-            && failed.peek().is_some()
-            && failed.all(|node| node.zone != zone))
-        .then(|| zone.to_owned())
+        let first = self.get(nodes.next()?)?;
+        (!first.zone.is_empty()
+            && nodes.all(|node| self.zone(node) == first.zone)
+            && !self.failed_zones.is_empty()
+            && !self.failed_zones.contains(&first.zone_key.zone))
+        .then(|| first.zone.clone())
     }
 }
