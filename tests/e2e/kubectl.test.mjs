@@ -142,6 +142,8 @@ test("a tutorial is pasted block by block", async (t) => {
   await dialog.getByRole("textbox").fill("apiVersion: v1\nkind: ConfigMap\nmetadata: { name: notes }");
   await dialog.getByRole("button", { name: "Save" }).click();
   await printed("configmap/notes created");
+  await page.keyboard.type("kubectl get cm notes -o go-template\n");
+  await printed("Go templates are not supported");
   await page.getByRole("button", { name: "Make web:typo fail" }).click();
   await paste("kubectl get pods\nkubectl apply -f b.yaml\nkubectl delete deploy web");
   await dialog.getByRole("button", { name: "Cancel" }).click();

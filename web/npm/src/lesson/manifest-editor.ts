@@ -21,12 +21,15 @@ export class ManifestEditor {
     this.element.addEventListener("close", () => this.isAsking && !this.element.open && onCancel());
     const save = () => onSave(this.#text.value);
     this.#save = button("save", "", save);
+    const buttons = create("div", {}, this.#cancel, this.#save);
+    // Otherwise, Chromium leaves the selection in the button, and the prompt then ignores what is typed.
+    buttons.addEventListener("mousedown", (event) => event.preventDefault());
     this.element.append(
       this.#command,
       this.#hint,
       this.#text,
       this.#error,
-      create("div", {}, this.#cancel, this.#save),
+      buttons,
     );
     this.element.addEventListener("keydown", (event) => {
       // The keys belong to the dialog, not to the prompt or the page around it.
