@@ -2,6 +2,7 @@
 
 duration_seconds = { $value } s
 event_sentences = { $first } { $second }
+reason_pending = { $pod } cannot start. { $cause }
 event_end_failing = Pod { $name } stays in { $status }, and is not ready.
 event_end_controller_disabled = { $blocker } waits for the controller { $controller }, which is switched off. To run it, add it to the setting "controllers".
 eviction_node_cordoned = Cordoned

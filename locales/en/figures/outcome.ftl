@@ -53,7 +53,6 @@ reason_placement = { $count ->
     [1] The new Pod runs on { $nodes }, and avoids the cordon on { $cordoned }.
    *[other] The new Pods run on { $nodes }, and avoid the cordon on { $cordoned }.
     }
-reason_pending = { $pod } cannot start. { $cause }
 reason_proportional = During a rollout, the Deployment controller divides a change of replicas among its ReplicaSets, in proportion to their sizes.
 reason_stalled_deployment = The rollout stops until the new Pods are ready, because maxUnavailable keeps { $min } available, and maxSurge allows { $max } in total.
 reason_stalled_set = { $is_updated ->

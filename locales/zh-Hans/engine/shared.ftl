@@ -1,5 +1,6 @@
 duration_seconds = { $value } 秒
 event_sentences = { $first }{ $second }
+reason_pending = { $pod } 无法启动。{ $cause }
 event_end_failing = Pod { $name } 一直处于 { $status } 状态，没有就绪。
 event_end_controller_disabled = { $blocker } 在等待控制器 { $controller }，而它已被关闭。要运行它，请把它加入 "controllers" 设置。
 eviction_node_cordoned = 已封锁

@@ -35,7 +35,6 @@ reason_selection = { $count ->
     }
 reason_survivor = { $object } 仍然存在，因为它没有指向 { $manager } 的属主引用。
 reason_placement = { $count } 个新 Pod 运行在 { $nodes } 上，避开了被封锁的 { $cordoned }。
-reason_pending = { $pod } 无法启动。{ $cause }
 reason_proportional = 在滚动更新期间，Deployment 控制器按各个 ReplicaSet 的大小，成比例地分配副本数的变化。
 reason_stalled_deployment = 在新 Pod 就绪之前，滚动更新不会继续，因为 maxUnavailable 要求保持 { $min } 个可用，而 maxSurge 最多允许 { $max } 个。
 reason_stalled_set = { $is_updated ->

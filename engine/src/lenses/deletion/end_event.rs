@@ -9,9 +9,10 @@ use super::{ObjectRecord, awaited_disabled_controller};
 use crate::lenses::events::{KeyEvent, join_sentences};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::internal::kinds::CLAIM;
-use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object};
+use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object, PodPhase};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};
+use kubeloupe_formats::survival::describe_pending_pod;
 use kubeloupe_formats::text::Lang;
 
 /// A kind of change that is counted in the caption of the `end` event.
@@ -50,7 +51,18 @@ pub(super) fn end_event(
         .filter_map(|object| Some((sort_key(object.meta.uid)?, object)))
         .min_by_key(|(sort_key, object)| (*sort_key, object.meta.resource_version));
     let Some((_, object)) = first_terminating else {
-        let counts = count_changes(changes);
+        let changes = Vec::from_iter(changes);
+        let counts = count_changes(changes.iter().copied());
+        let is_new = |pod: &Object| {
+            changes
+                .iter()
+                .any(|&(change, uid)| uid == pod.meta.uid && matches!(change, Change::Created))
+        };
+        let blocked = world.api().objects().find(|pod| {
+            matches!(&pod.facts, Facts::Pod(facts) if facts.phase == PodPhase::Pending)
+                && world.is_start_blocked(pod)
+                && is_new(pod)
+        });
         let failing = world
             .api()
             .objects()
@@ -68,6 +80,15 @@ pub(super) fn end_event(
             |lang| {
                 let failure =
                     failing.map(|(name, status)| tr!(lang, event_end_failing, name = name, status = status));
+                let failure = failure.or_else(|| {
+                    let cause = describe_pending_pod(world, blocked?, lang)?;
+                    Some(tr!(
+                        lang,
+                        reason_pending,
+                        pod = names.text(blocked?.meta.name),
+                        cause = cause
+                    ))
+                });
                 let summary = drain(lang).unwrap_or_else(|| summary_caption(counts, lang));
                 join_sentences(summary, &failure.unwrap_or_default(), lang)
             },
