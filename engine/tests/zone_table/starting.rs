@@ -142,8 +142,8 @@ fn zonal_disk_serves_one_node_and_stays_in_its_zone_in_any_access_mode() {
 }
 
 #[test]
-fn refused_claim_or_config_map_starts_no_pod() {
-    let quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {requests.storage: 1Mi, configmaps: 2}}}";
+fn no_pod_starts_that_needs_a_refused_object() {
+    let quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {requests.storage: 1Mi, configmaps: 2, count/serviceaccounts: 1}}}";
     let [first, second] = ["first", "second"]
         .map(|name| format!("{{apiVersion: v1, kind: ConfigMap, metadata: {{name: {name}}}}}"));
     let reader = |name: &str| {
@@ -158,14 +158,19 @@ fn refused_claim_or_config_map_starts_no_pod() {
         workload("Deployment", "db", 1, &mounts("data")).to_string(),
         reader("first"),
         reader("second"),
+        "{apiVersion: v1, kind: ServiceAccount, metadata: {name: robot}}".into(),
+        workload("Deployment", "robot", 1, "serviceAccountName: robot").to_string(),
+        reader("assumed"),
     ];
     check(
         &manifests.join("\n---\n"),
         expect![[r#"
-        Deployment default/first (interrupted): Down for about 6 minutes. Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min.
-        Deployment default/db (unready): Never started. Its claim data is missing or Terminating.
-        Deployment default/second (unready): Never started. ConfigMap second is missing.
-    "#]],
+            Deployment default/assumed (interrupted): Down for about 6 minutes. Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min.
+            Deployment default/first (interrupted): Down for about 6 minutes. Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min.
+            Deployment default/robot (interrupted): Down for about 6 minutes. Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min.
+            Deployment default/db (unready): Never started. Its claim data is missing or Terminating.
+            Deployment default/second (unready): Never started. ConfigMap second is missing.
+        "#]],
     );
 }
 

@@ -90,7 +90,7 @@ pub(crate) fn usage(cx: &mut ReconcileContext<'_>, namespace: Name, key: &str) -
     let mut total: i64 = 0;
     for object in cx.list_kind(measure.kind(cx), Some(namespace)) {
         let amount = match measure {
-            _ if cx.get(object.key()).is_none() => 0,
+            _ if cx.is_missing(object.key()) => 0,
             Measure::Count(_) => 1_000,
             Measure::Storage => storage_of(&cx.fields(object)["spec"]),
             _ if pods::phase(object).is_finished()

@@ -68,11 +68,8 @@ pub(super) fn start(scenario: &mut Scenario, provided_nodes: &Set<Name>, should_
     }
     let empty_deployments = drawn::complete(&mut objects);
     register_nodes(&mut objects);
-    let written_count = objects.len();
     add_usual_objects(&mut objects);
-    admit(&mut objects, invalid, &|index| {
-        index >= written_count || assumed.contains(&index)
-    });
+    admit(&mut objects, invalid, &assumed);
     add_ready_times(&mut objects);
 
     if should_settle {
@@ -235,21 +232,26 @@ fn add_usual_objects(objects: &mut Objects<'_>) {
 }
 
 /// Creates each written object through an API server, and takes over its defaults. An object keeps its UID and its
-/// status. One that is refused is kept as it is written, with a note. `is_supplied` tells which objects the user has not
-/// written.
-fn admit(objects: &mut Objects<'_>, mut refusals: Map<usize, String>, is_supplied: &dyn Fn(usize) -> bool) {
+/// status. One that is refused is kept as it is written, with a note.
+fn admit(objects: &mut Objects<'_>, mut refusals: Map<usize, String>, assumed: &Set<usize>) {
     let scenario = objects.scenario();
     let mut world = new_world(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
     world.assume_namespaces();
     let mut indexes = Vec::from_iter(
         (0..objects.len()).filter(|index| objects.is_whole(*index) && !refusals.contains_key(index)),
     );
-    // A Pod that has started and a supplied object are older than the rules, whereas a new Pod must meet them all.
+    // A Pod that has started and what every Namespace has are older than the rules, whereas a new Pod must meet them
+    // all. An assumed object must not take the room of a written one.
     sort_by_key(&mut indexes, |&index| {
+        let is_usual = ["default", "kube-root-ca.crt"].contains(&&*objects.name(index))
+            && [("", "ServiceAccount"), ("", "ConfigMap")]
+                .iter()
+                .any(|&kind| objects.is_kind(index, kind));
         (
             is_new_pod(objects, index),
             !objects.is_kind(index, POD),
-            !is_supplied(index),
+            !is_usual,
+            assumed.contains(&index),
         )
     });
     let mut limited_pods = Vec::new();
@@ -275,6 +277,8 @@ fn admit(objects: &mut Objects<'_>, mut refusals: Map<usize, String>, is_supplie
                 );
                 take_defaults(objects.get_mut(index), &stored);
             }
+            // It is assumed to exist already.
+            Err(_) if assumed.contains(&index) => {}
             Err(cause) => _ = refusals.insert(index, cause),
         }
     }

@@ -15,6 +15,9 @@ use kubeloupe_core::{Map, Set};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
+/// The kinds of the objects that a Pod needs, and that a quota can refuse.
+const USED_KINDS: [(&str, &str); 4] = [CLAIM, ("", "ConfigMap"), ("", "Secret"), ("", "ServiceAccount")];
+
 /// The objects of a scenario, by their indexes.
 pub(super) struct Objects<'s> {
     scenario: &'s mut Scenario,
@@ -164,17 +167,14 @@ impl<'s> Objects<'s> {
     }
 
     /// Adds a note about an object. If it is a workload, its controller then sees no pod template, and ignores it. A
-    /// Pod that has not started never does, and no Pod can use a claim, a ConfigMap or a Secret, unless it has existed
-    /// in a real cluster.
+    /// Pod that has not started never does, and no Pod can use one of [`USED_KINDS`], unless it has existed in a real
+    /// cluster.
     pub(super) fn keep_idle(&mut self, index: usize, warning: WarningKind) {
         self.add_note(Note::Warning(warning.into()));
         let manifest = self.manifest(index);
         if self.is_kind(index, CRON_JOB) {
             return self.set_drawn(index);
-        } else if [CLAIM, ("", "ConfigMap"), ("", "Secret")]
-            .iter()
-            .any(|&kind| self.is_kind(index, kind))
-        {
+        } else if USED_KINDS.iter().any(|&kind| self.is_kind(index, kind)) {
             let meta = &self.scenario.objects[index].meta;
             let uid = meta.creation_timestamp.is_none().then_some(meta.uid);
             return self.scenario.cluster.contents_mut().refused.extend(uid);
