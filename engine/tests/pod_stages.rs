@@ -249,3 +249,30 @@ fn script_that_removes_the_file_of_its_probe_gets_a_note() {
     assert!(removed.concat().contains("containers[0]."), "{removed:?}");
     assert!(notes("touch /tmp/up; sleep 600").is_empty());
 }
+
+#[test]
+fn watch_of_a_cron_job_goes_on_during_a_sleep() {
+    let outcome =
+        paste("create cronjob c --image=busybox --schedule='* * * * *'\nget cronjobs -w\nsleep 600");
+    let last_age = outcome.output.split_whitespace().last().unwrap();
+    assert!(
+        last_age.trim_end_matches('m').parse::<u32>().unwrap() >= 10,
+        "{}",
+        outcome.output
+    );
+}
+
+#[test]
+fn custom_column_finds_a_field_at_any_depth() {
+    let output =
+        paste("run a --image=nginx\nget pod a -o custom-columns=I:..restartPolicy --no-headers").output;
+    assert_eq!(output, "pod/a created\nAlways");
+}
+
+#[test]
+fn last_step_says_why_a_new_pod_cannot_start() {
+    let figure = "tree: |\n  Node/n1\n  Deployment/web replicas=1\nsteps:\n  - kubectl: kubectl cordon n1\n  - kubectl: kubectl scale deploy web --replicas=2";
+    let lesson = Lesson::read(source(figure)).unwrap_or_else(|error| panic!("{error}"));
+    let end = lesson.variants[0].story.events().last().unwrap();
+    expect!["Finished: no object was deleted. 1 object was created. web-57d9664db9-6j48l cannot start. Every node for it is cordoned or tainted."].assert_eq(&end.caption(Lang::En));
+}

@@ -63,6 +63,7 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
         let object = json!({ "apiVersion": version, "kind": client.group_kind(*kind).1, "namespace": namespace, "name": name, "uid": uid });
         // The report is repeated for as long as the object waits.
         let scheduled = match &stored.facts {
+            _ if event[2] == "FailedCreate" => Some(world.now()),
             Facts::Pod(pod) => pod
                 .detail
                 .as_ref()

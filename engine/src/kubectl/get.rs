@@ -274,10 +274,10 @@ impl<'a> ExtraColumns<'a> {
     pub(super) fn parse(args: &'a Args) -> Result<Self> {
         let heading = |key: &str| key.rsplit('/').next().unwrap_or(key).to_uppercase();
         let parse_column = |column: &'a str| match column.split_once(':') {
-            Some((heading, path)) => Ok((
-                heading,
-                format!(".{}", path.trim_matches(['{', '}']).trim_start_matches('.')),
-            )),
+            Some((heading, path)) => {
+                let path = path.trim_matches(['{', '}']);
+                Ok((heading, format!(".{}", path.strip_prefix('.').unwrap_or(path))))
+            }
             None if column.is_empty() => {
                 usage_error("custom-columns format specified but no custom columns given")
             }

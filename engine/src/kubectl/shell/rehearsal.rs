@@ -214,6 +214,9 @@ impl<'a> Rehearsal<'a> {
                 self.observe_kinds(Refresh::Written, |kind| {
                     written_kinds.iter().any(|written| written == kind)
                 });
+                // The row of a CronJob counts its Jobs, and can change back within one wait.
+                let has_job = written_kinds.iter().any(|written| written == "Job");
+                self.observe_kinds(Refresh::Derived, |kind| has_job && kind == "CronJob");
             }
         }
         if self.world().now() < time {
