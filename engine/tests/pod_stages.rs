@@ -274,5 +274,5 @@ fn last_step_says_why_a_new_pod_cannot_start() {
     let figure = "tree: |\n  Node/n1\n  Deployment/web replicas=1\nsteps:\n  - kubectl: kubectl cordon n1\n  - kubectl: kubectl scale deploy web --replicas=2";
     let lesson = Lesson::read(source(figure)).unwrap_or_else(|error| panic!("{error}"));
     let end = lesson.variants[0].story.events().last().unwrap();
-    expect!["Finished: no object was deleted. 1 object was created. web-57d9664db9-6j48l cannot start. Every node for it is cordoned or tainted."].assert_eq(&end.caption(Lang::En));
+    expect!["Finished: no object was deleted. 1 object was created. web-57d9664db9-6j48l cannot start. Every node for it is cordoned or tainted."].assert_eq(end.caption(Lang::En));
 }

@@ -24,13 +24,7 @@ export class ManifestEditor {
     const buttons = create("div", {}, this.#cancel, this.#save);
     // Otherwise, Chromium leaves the selection in the button, and the prompt then ignores what is typed.
     buttons.addEventListener("mousedown", (event) => event.preventDefault());
-    this.element.append(
-      this.#command,
-      this.#hint,
-      this.#text,
-      this.#error,
-      buttons,
-    );
+    this.element.append(this.#command, this.#hint, this.#text, this.#error, buttons);
     this.element.addEventListener("keydown", (event) => {
       // The keys belong to the dialog, not to the prompt or the page around it.
       event.stopPropagation();
