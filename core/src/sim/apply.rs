@@ -42,6 +42,9 @@ impl World {
         }
         let start_time = self.now;
         self.dispatch(action, effects)?;
+        if action.is_input() {
+            self.futile_despite_schedule = None;
+        }
         self.update_discovery(effects);
         self.schedule_reconcilers(effects);
         self.steps += 1;

@@ -23,8 +23,9 @@ impl World {
             .with_nodes(effects, |nodes, env| nodes.act(action, env))
             .flatten()
             .ok_or(Rejected::NodesIdle)?;
-        if matches!(action, NodeAction::Deliver(_)) {
-            // The delivery updated a cache, so syncs that had no effect before may have one now.
+        let lease = self.nodes().map(|nodes| nodes.kinds().lease);
+        if matches!(action, NodeAction::Deliver(informer) if Some(informer.kind) != lease) {
+            // The delivery updated a cache, so syncs that had no effect before may have one now. None reads Leases.
             self.futile_attempts.clear();
         }
         self.publish_node_writes(&writes);

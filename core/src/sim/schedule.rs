@@ -85,7 +85,14 @@ impl World {
     /// Whether nothing will change any more: no work is in progress, no timer is pending, and every requeued item has
     /// been retried without effect since the last change. The future firings of CronJobs do not count.
     pub fn is_quiescent(&self) -> bool {
-        let is_futile = |item: &Item| self.futile_attempts.contains(&self.attempt_key(item));
+        let is_futile = |item: &Item| {
+            let key = self.attempt_key(item);
+            self.futile_attempts.contains(&key)
+                || self
+                    .futile_despite_schedule
+                    .as_ref()
+                    .is_some_and(|attempts| attempts.contains(&key))
+        };
         self.is_settled()
             && !self.awaits_discovery()
             && self.has_only_background_timers()

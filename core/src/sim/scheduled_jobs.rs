@@ -47,6 +47,17 @@ impl World {
             })
     }
 
+    /// Whether the object is a CronJob that is not being deleted, one of its Jobs, or a pod of those.
+    pub(super) fn is_scheduled_work(&self, object: &Object) -> bool {
+        let job = self.owner_of(object, JOB).unwrap_or(object);
+        let cron_job = self.owner_of(job, CRON_JOB).unwrap_or(job);
+        self.cluster.is_kind(cron_job.kind, CRON_JOB)
+            && self
+                .api
+                .get(&cron_job.key())
+                .is_some_and(|stored| !stored.meta.is_deleting())
+    }
+
     fn is_background(&self, due: Time, key: ObjectKey) -> bool {
         let Some(object) = self.controllers.reconcilers.last_known(key) else {
             return false;

@@ -61,6 +61,9 @@ impl World {
                 .workers_for_queue(worker.queue)
                 .is_time_dependent(&item)
         {
+            if let Some(attempts) = &mut self.futile_despite_schedule {
+                attempts.insert(attempt_key);
+            }
             self.futile_retries += u64::from(!self.futile_attempts.insert(attempt_key));
         }
     }

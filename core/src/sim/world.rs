@@ -41,6 +41,9 @@ pub struct World {
     pub(super) busy_until: BTreeMap<WorkerId, Time>,
     /// The attempts that had no effect since the last change. Repeating them cannot have an effect either.
     pub(super) futile_attempts: Set<AttemptKey>,
+    /// The attempts that had no effect since the last input or write that was not the work of a CronJob. `None` until
+    /// such work follows. It never stops, so a slow retry would otherwise never count as futile.
+    pub(super) futile_despite_schedule: Option<Set<AttemptKey>>,
     /// How many attempts since the last change repeated one in `futile_attempts`.
     pub(super) futile_retries: u64,
     /// The `source` objects passed to [`World::inject_failure`]. Deleting a source ends the failures that it causes.
@@ -113,6 +116,7 @@ impl World {
             node_reader: None,
             busy_until: BTreeMap::new(),
             futile_attempts: Set::default(),
+            futile_despite_schedule: None,
             futile_retries: 0,
             failure_sources: Set::default(),
             change_count: 0,
@@ -436,6 +440,11 @@ impl World {
         }
         self.record_change();
         self.last_write = self.now;
+        if events.iter().all(|event| self.is_scheduled_work(&event.object)) {
+            self.futile_despite_schedule.get_or_insert_default();
+        } else {
+            self.futile_despite_schedule = None;
+        }
         let arrival = self.now + self.config.latency.watch;
         for event in events {
             self.informers.send(event, arrival);

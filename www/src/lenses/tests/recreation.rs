@@ -345,3 +345,20 @@ fn a_set_adopts_a_revision_without_data_whose_name_it_needs() {
         assert!(revisions.keys().eq(["revision"]), "{revisions:?}");
     }
 }
+
+#[test]
+fn heartbeats_do_not_keep_the_retries_of_stuck_namespaces_going() {
+    let dump = Dump::read(DUMPS[14]);
+    let target = json!({ "kind": "Deployment", "namespace": "operator-missing", "name": "books" });
+    let actions = json!([{ "delete": target }, { "at": "1s", "create": manifest(dump.workload("Deployment", "books")) }]);
+    assert_eq!(dump.resume(actions).err(), None);
+}
+
+#[test]
+fn a_cron_job_does_not_keep_the_retries_of_a_stuck_namespace_going() {
+    let dump = Dump::read(DUMPS[8]);
+    let target = json!({ "kind": "CronJob", "namespace": "shop", "name": "report" });
+    let actions =
+        json!([{ "delete": target }, { "at": "3m", "create": manifest(dump.workload("CronJob", "report")) }]);
+    assert_eq!(dump.resume(actions).err(), None);
+}
