@@ -21,6 +21,7 @@ steps:
       en: The collector has never seen the new Secret's owner, so it adds a *virtual* node to its graph, and queues that node.
       zh: 垃圾收集器从未见过新 Secret 的属主，所以在图中添加一个*虚拟*节点，并把这个节点加入队列。
   - at: queued ConfigMap default/lost (graphChanges)
+    code: true
     say:
       en: A worker asks the API server for the owner, gets a 404, and tells the graph builder.
       zh: 工作线程向 API 服务器查询这个属主，得到 404，于是通知图构建器。

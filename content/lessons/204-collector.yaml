@@ -89,6 +89,7 @@ lesson:
     - heading: { en: A worker checks before it deletes, zh: 工作线程先核实再删除 }
       at: removed ReplicaSet shop/web-1
       reveal: [worker, absentOwnerCache]
+      code: true
       say:
         en: A **worker** takes the ReplicaSet from the queue, and reads it again from the API server. Its owner is on the collector's list of deleted owners, `absentOwnerCache`. So the reference is dangling, and the worker deletes the ReplicaSet.
         zh: "**工作线程**从队列中取出 ReplicaSet。它先从 API 服务器重新读取这个 ReplicaSet。其属主在垃圾收集器的已删除属主列表 `absentOwnerCache` 中，所以这个引用是悬空的，于是工作线程删除这个 ReplicaSet。"

@@ -66,6 +66,7 @@ lesson:
       assert: [{ happens: tainted, times: 5 }, { has: [{ ref: Node zone-a-*, count: 10 }] }]
     - heading: { en: Too many failures close the gate, zh: 故障太多时闸门会关闭 }
       at: 140s
+      code: true
       say:
         en: Why stop? **A network fault is likelier than six machines dying at once**, so the Pods on these nodes may still be working. The controller does not want to evict working Pods. The gate stays closed, and the nodes in the queue keep their Pods.
         zh: 为什么要停下？**网络故障比六台机器同时宕机更有可能**，所以这些节点上的 Pod 也许仍在工作，而控制器不想驱逐仍在工作的 Pod。闸门保持关闭，队列中的节点得以保留各自的 Pod。

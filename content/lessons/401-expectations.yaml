@@ -113,6 +113,7 @@ lesson:
         zh: 控制器按 1、2、4……个一批发送请求，某一批出现失败后就停止。这叫作**慢启动**。
     - heading: { en: Slow start limits failed requests, zh: 慢启动限制了失败的请求数 }
       at: batchFailed
+      code: true
       say:
         en: The third batch hit the quota, so 2 requests were rejected, and 90 were never sent. No watch event will come for those 92 Pods, so the controller stops expecting them. It still expects the 5 Pods that it did create.
         zh: 第三批请求撞上了配额：2 个请求被拒绝，另外 90 个根本没有发出。这 92 个 Pod 不会有监视事件，所以控制器不再预期它们。它仍然预期已经创建的那 5 个 Pod。

@@ -18,12 +18,17 @@ lesson:
   hide: [legend]
   steps:
     - at: queued Pod default/web-b (attemptToDelete)
+      code: true
       say: You have deleted the ReplicaSet `web`. The garbage collector adds its Pods to `attemptToDelete`.
     - at: terminating Pod default/web-a
+      code: true
       say: A worker takes `web-a` from the queue, finds that its owner is gone, and deletes it.
     - at: terminating Pod default/web-b
+      code: true
       say: The same happens to `web-b`, and the queue is empty.
     - at: queued ReplicaSet default/api (attemptToOrphan)
+      code: true
       say: You delete `api` with `--cascade=orphan`. This time, the owner itself waits in `attemptToOrphan`.
     - at: removed ReplicaSet default/api
+      code: true
       say: A worker removes the owner reference from `api-a`. The ReplicaSet disappears, and its Pod keeps running.

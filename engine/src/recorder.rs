@@ -1,3 +1,4 @@
+use kubeloupe_core::sim::internal::Line;
 use kubeloupe_core::sim::{Action, BranchId, Effect, Schedule, World};
 use kubeloupe_formats::title::ActionTitle;
 use std::sync::Arc;
@@ -10,6 +11,12 @@ pub trait Recorder {
     /// created with `Run::without_history` skips building them.
     fn before(&mut self, _world: &World, _action: &Action) -> bool {
         true
+    }
+
+    /// Whether a run without history also reports the lines of code that this step runs.
+    #[doc(hidden)]
+    fn needs_lines(&self, _action: &Action) -> bool {
+        false
     }
 
     /// Called after a new step.
@@ -45,6 +52,9 @@ pub struct RecordedStep<'a> {
     pub world: &'a World,
     pub action: &'a Action,
     pub effects: &'a [Effect],
+    /// See [`Recorder::needs_lines`]. Each line has the number of effects before it.
+    #[doc(hidden)]
+    pub lines: &'a [(usize, Line)],
     /// Present if the step is an action of the user or the scenario.
     #[doc(hidden)]
     pub title: Option<&'a Arc<ActionTitle>>,

@@ -143,9 +143,8 @@ fn a_deletion_animation_shows_causes_before_effects() {
         "graphChanges: cm/web",
         "attemptToDelete: cm/page",
         "Worker: cm/page",
-        "Worker: cm/page, GET cm/page 200",
+        "Worker: cm/page, GET 200",
         "ConfigMap x/web owns ConfigMap x/page, blockOwnerDeletion, dangling",
-        "Worker: cm/page, GET cm/page 200, Owner cm/web cached dangling, No solid owner is left",
         "Request from garbage collector: DELETE ConfigMap x/page",
         "ConfigMap x/page, deleted",
     ]

@@ -56,7 +56,7 @@ fn errors_for_misspelled_fields_and_unquoted_text_suggest_a_fix() {
     expect![[r#"
         a.yaml:12: lesson.steps[0].then second: Unknown field `then second.`. If it is part of a text that contains a comma, put the text in quotes.
         a.yaml:12: lesson.steps[0].b: Unknown field `b`. If it is part of a text that contains a comma, put the text in quotes.
-        a.yaml:12: lesson.steps[0].choises: unknown field `choises`, expected one of `heading`, `at`, `nth`, `in`, `say`, `kubectl`, `actions`, `fail`, `recover`, `by`, `create`, `release`, `refused`, `unchanged`, `after`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `reveal`, `focus`, `pin`, `timeline`, `pictureOf`, `options`, `slider`, `race`, `goals`, `assert`. Did you mean `choices`?
+        a.yaml:12: lesson.steps[0].choises: unknown field `choises`, expected one of `heading`, `at`, `nth`, `in`, `say`, `kubectl`, `actions`, `fail`, `recover`, `by`, `create`, `release`, `refused`, `unchanged`, `after`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `reveal`, `focus`, `pin`, `code`, `timeline`, `pictureOf`, `options`, `slider`, `race`, `goals`, `assert`. Did you mean `choices`?
         a.yaml:28: lesson.challenge.goals[1].keeps: `Pod shop/report` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped. Did you mean `Pod shop/report-a`?"#]].assert_eq(&texts.map(|text| read_error(&text)).join("\n"));
 }
 

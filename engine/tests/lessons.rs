@@ -280,7 +280,7 @@ fn mistakes_are_reported_with_line_and_field() {
         a.yaml:15: lesson.question: invalid type: integer `12`, expected a string. Put the value in quotes.
         a.yaml:15: lesson.question: invalid length 1001, expected 1 to 1000 characters.
         a.yaml: The file is larger than 256 KiB. Use fewer objects, or `generate`.
-        a.yaml:21: lesson.steps[1].answer: unknown field `answer`, expected one of `heading`, `at`, `nth`, `in`, `say`, `kubectl`, `actions`, `fail`, `recover`, `by`, `create`, `release`, `refused`, `unchanged`, `after`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `reveal`, `focus`, `pin`, `timeline`, `pictureOf`, `options`, `slider`, `race`, `goals`, `assert`.
+        a.yaml:21: lesson.steps[1].answer: unknown field `answer`, expected one of `heading`, `at`, `nth`, `in`, `say`, `kubectl`, `actions`, `fail`, `recover`, `by`, `create`, `release`, `refused`, `unchanged`, `after`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `reveal`, `focus`, `pin`, `code`, `timeline`, `pictureOf`, `options`, `slider`, `race`, `goals`, `assert`.
         a.yaml:19: lesson.steps[1].ask: This field requires `why`.
         a.yaml:20: lesson.steps[1].all: This field requires `ask`.
         a.yaml:18: lesson.steps[1].at: The event `removed Job shop/report` does not happen that often. Set `nth` to at most 1.

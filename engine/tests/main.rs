@@ -10,6 +10,7 @@ mod challenge_fairness;
 mod challenge_harm;
 mod challenge_prompt;
 mod challenge_routes;
+mod code;
 mod common;
 mod control_loop_picture;
 mod deletion_picture;

@@ -1,5 +1,5 @@
-// Measures a change of lens, and the 50th kubectl command, in a cluster of 200 objects, the table of zones, a zone failure
-// and Make a figure.
+// Measures a change of lens, and the 50th kubectl command, in a cluster of 200 objects, the table of zones, a zone failure,
+// Make a figure, and the steps of the Code tab.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { serveSite } from "../../web/npm/test/helpers/site.mjs";
@@ -7,7 +7,7 @@ import { launch } from "../e2e/helpers/browser.mjs";
 import { finish } from "../e2e/helpers/deletion-stage.mjs";
 import { button } from "../e2e/helpers/editor.mjs";
 import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
-import { chooseSource, idle, objectCount, openPasted } from "../e2e/helpers/shell.mjs";
+import { chooseSource, idle, next, objectCount, openPasted } from "../e2e/helpers/shell.mjs";
 
 const APP = `${process.argv[2] ?? fileURLToPath(new URL("../../dist/app", import.meta.url))}/`;
 const LENSES = ["deletion", "nodes", "expectations"];
@@ -63,14 +63,49 @@ async function measure(page, lens) {
     await page.waitForTimeout(index === 49 ? 2000 : 300);
     last = await timed(page, lens, () => prompt.press("Enter"));
   }
+  await measureLines(page, lens, "200 objects");
   const changes = [];
-  for (const next of [...LENSES.filter((other) => other !== lens), "hash", lens]) {
+  for (const shown of [...LENSES.filter((other) => other !== lens), "hash", lens]) {
     await page.waitForTimeout(2000);
-    changes.push(`${await timed(page, next, () => link(next).click())} to ${next}`);
+    changes.push(`${await timed(page, shown, () => link(shown).click())} to ${shown}`);
   }
   console.log(
     `${lens}: the 50th command has its response / outcome after ${last}, and a change of lens ${changes.join(", ")}`,
   );
+}
+
+/** Presses Previous line, Next line, Back and Next with the Code tab open, from the end of the run. */
+async function measureLines(page, lens, cluster) {
+  await page.locator(`${SHOWN} .panel-tabs > button`, { hasText: "Code" }).click();
+  await page.locator(`${SHOWN} .code-tab button`).last().focus();
+  await page.keyboard.press("End");
+  await page.waitForTimeout(1000);
+  const results = [];
+  for (const [key, count] of [
+    ["ArrowLeft", 5],
+    [",", 60],
+    [".", 40],
+    ["ArrowRight", 4],
+  ]) {
+    for (let index = 0; index < count; index++) {
+      results.push(Number.parseInt(await timed(page, lens, () => page.keyboard.press(key)), 10));
+      await page.waitForTimeout(100);
+    }
+  }
+  results.sort((one, other) => one - other);
+  const median = results[results.length >> 1];
+  console.log(`${lens}, ${cluster}: a step in Code responds in ${median} ms, and at most ${results.at(-1)} ms`);
+  await page.keyboard.press("End");
+  await page.locator(`${SHOWN} .panel-tabs > button`, { hasText: "Steps" }).click();
+}
+
+/** Takes the suggested action of a lens in the first sample. */
+async function measureSample(page, lens) {
+  await idle(page);
+  await page.locator(`.lenses a[href="#/${lens}"]`).click();
+  await page.waitForTimeout(1000);
+  await next(page);
+  await measureLines(page, lens, "the first sample");
 }
 
 /** Shows the Nodes lens, and measures the time until the table is there, and the longest task until then. */
@@ -162,7 +197,8 @@ const browser = await launch();
 const cleanups = [() => browser.close()];
 try {
   const { url } = await serveSite({ after: (close) => cleanups.push(close) }, {}, { folders: { "/": APP } });
-  for (const run of [measureFailure, measureRollback, ...LENSES.map((lens) => (page) => measure(page, lens))]) {
+  const inLenses = [measureSample, measure].flatMap((run) => LENSES.map((lens) => (page) => run(page, lens)));
+  for (const run of [measureFailure, measureRollback, ...inLenses]) {
     const viewport = { width: 1280, height: 720 };
     const page = await browser.newPage({ viewport, locale: "en-US", serviceWorkers: "block" });
     await page.goto(`${url}/#/deletion`);

@@ -26,7 +26,7 @@ async function follow(t, file) {
   async function choose(...labels) {
     for (const label of labels) {
       assert.ok(markdown.includes(`**${label}**`), `${file} does not name ${label}`);
-      const name = new RegExp(`^${label.replaceAll(".", "\\.")}(?!\\w)`);
+      const name = new RegExp(`^${label.replaceAll(".", "\\.")}(?!\\w| line)`);
       const controls = CONTROLS.map((role) => page.getByRole(role, { name })).reduce((all, one) => all.or(one));
       await controls.first().click();
       if (label === "Workbench" || (await page.locator(".top[data-objects]:visible").count())) await idle(page);
@@ -78,13 +78,13 @@ test("two deletions pass through attemptToDelete and attemptToOrphan", async (t)
   assert.equal(blocks.length, 4);
   await choose("Workbench");
   await type(blocks[0]);
-  await choose("The collector is notified", "Next");
+  await choose("The collector is notified", "Code", "Next");
   await caption("adds ReplicaSet web-1 and 1 other object to attemptToDelete");
   await choose("Next", "Next");
   await caption("The ConfigMap stays");
-  await choose("Next");
-  await caption("adds Pod web-1-a and 1 other Pod to attemptToDelete");
-  await choose("The run ends");
+  await choose("Previous line");
+  await caption("checks “if an owner is solid”, and the answer is yes");
+  await choose("Steps", "The run ends");
   await type(blocks[1]);
   await choose("Start over");
   await type(blocks[2]);

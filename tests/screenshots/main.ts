@@ -5,6 +5,7 @@ import { APP_URL, WORKBENCH } from "../e2e/helpers/app.mjs";
 import { launch } from "../e2e/helpers/browser.mjs";
 import { finish } from "../e2e/helpers/deletion-stage.mjs";
 import { button } from "../e2e/helpers/nodes.mjs";
+import { openTab } from "../e2e/helpers/panel.mjs";
 import { chooseSource, idle, next, openFiles } from "../e2e/helpers/shell.mjs";
 
 /** npm runs this program in `tests/e2e`. */
@@ -34,8 +35,9 @@ const SCENES: Record<string, (page: Page) => Promise<void>> = {
     await finish(page);
   },
   async queues(page) {
-    for (let step = 0; step < 3; step++) await next(page);
-    await page.locator(".dock-caption", { hasText: "attemptToDelete" }).waitFor();
+    await openTab(page, "Code");
+    for (let step = 0; step < 4; step++) await next(page);
+    await page.locator(".code-tab h2", { hasText: "attemptToDeleteItem" }).waitFor();
   },
   async table(page) {
     await openFiles(page, `${DOCS}/examples/shop.yaml`);

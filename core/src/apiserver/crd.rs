@@ -22,6 +22,8 @@ impl ApiServer {
         if stored.meta.is_deleting() {
             return None;
         }
+        cx.effects.test("delete-container", true);
+        cx.effects.line("delete-container-mark", Default::default);
         let mut object = Object::clone(stored);
         object.meta.deletion_timestamp = Some(cx.now.truncate_to_seconds());
         if !object.meta.has_finalizer(Name::CUSTOM_RESOURCE_CLEANUP) {

@@ -2,7 +2,7 @@
 
 use super::server::{ApiResult, Context};
 use super::{ApiServer, namespace, validation};
-use crate::model::{Body, DeleteOptions, Policy, Response, Rule, Target};
+use crate::model::{Body, DeleteOptions, LineValue, Policy, Response, Rule, Target};
 use crate::object::{
     DefaultPolicy, Duration, Facts, Kind, List, Name, Object, ObjectKey, ObjectMeta, Reason,
 };
@@ -34,6 +34,16 @@ impl DeleteOptions {
     pub fn is_dry_run(&self) -> bool {
         !self.dry_run.is_empty()
     }
+
+    /// The propagation policy that the request asks for.
+    fn policy_word(&self) -> LineValue {
+        LineValue::Word(match (self.orphan_dependents, self.policy) {
+            (Some(true), _) | (None, Some(Policy::Orphan)) => "Orphan",
+            (None, Some(Policy::Foreground)) => "Foreground",
+            (Some(false), _) | (None, Some(Policy::Background)) => "Background",
+            (None, None | Some(Policy::Unknown(_))) => "default",
+        })
+    }
 }
 
 impl ApiServer {
@@ -45,8 +55,19 @@ impl ApiServer {
         options: &DeleteOptions,
     ) -> ApiResult<Response> {
         validate_options(cx, options)?;
-        let stored = self.get_or_not_found(&key)?.clone();
-        check_preconditions(&stored.meta, options)?;
+        cx.effects.line("delete", || LineValue::Object {
+            kind: cx.cluster.kinds.get(key.kind).kind,
+            name: key.name,
+        });
+        let stored = self.get_or_not_found(&key);
+        cx.effects.test("delete-missing", stored.is_err());
+        let stored = stored?.clone();
+        if cx
+            .effects
+            .test("delete-precondition", fails_precondition(&stored.meta, options))
+        {
+            return Err(Response::failure(Reason::Conflict));
+        }
         let kind_specific_response = match stored.facts {
             Facts::Crd(_) => self.delete_crd(cx, &stored, options),
             _ if namespace::is_namespace(cx.cluster, key.kind) => {
@@ -54,10 +75,11 @@ impl ApiServer {
             }
             _ => None,
         };
-        match kind_specific_response {
-            Some(response) => Ok(response),
-            None => self.delete_generic_object(cx, &stored, options),
+        if let Some(response) = kind_specific_response {
+            return Ok(response);
         }
+        cx.effects.test("delete-container", false);
+        self.delete_generic_object(cx, &stored, options)
     }
 
     /// Deletes each object in a collection, stopping at the first error other than 404 (API-19).
@@ -92,34 +114,54 @@ impl ApiServer {
         let finalizers = finalizers_for_policy(kind, &stored.meta, options);
         let meta = &stored.meta;
         let has_grace_period = kind.graceful && !(meta.is_deleting() && meta.grace_period_is_zero());
-        if !has_grace_period && meta.finalizers.is_empty() && finalizers.is_none() {
-            return self.remove_from_storage(cx, stored, options);
-        }
-        let dry_run = options.is_dry_run();
-        let mut object = Object::clone(stored);
-        let graceful_deletion = begin_graceful_deletion(cx, &mut object, options);
-        if graceful_deletion == GracefulDeletion::Pending {
+        let needs_update = has_grace_period || !meta.finalizers.is_empty() || finalizers.is_some();
+        let mut object = needs_update.then(|| Object::clone(stored));
+        let graceful_deletion = object.as_mut().map_or(GracefulDeletion::None, |object| {
+            begin_graceful_deletion(cx, object, options)
+        });
+        if cx
+            .effects
+            .test("delete-pending", graceful_deletion == GracefulDeletion::Pending)
+        {
             return Ok(Response::object(status_code(options, false), stored.clone()));
         }
+        cx.effects.line("delete-grace", || match graceful_deletion {
+            GracefulDeletion::Graceful(seconds) => LineValue::Duration(Duration::from_secs(seconds)),
+            GracefulDeletion::None | GracefulDeletion::Pending => LineValue::Word("none"),
+        });
+        cx.effects.line("delete-policy", || options.policy_word());
+        cx.effects.line("delete-finalizers", || {
+            LineValue::names(finalizers.as_ref().unwrap_or(&meta.finalizers))
+        });
+        let Some(mut object) = object else {
+            cx.effects.test("delete-marks", false);
+            return self.remove_from_storage(cx, stored, options);
+        };
+        let dry_run = options.is_dry_run();
         if let Some(finalizers) = finalizers {
             object.meta.finalizers = finalizers;
         }
         let has_finalizers = !object.meta.finalizers.is_empty();
-        let (rule, object_remains) = match graceful_deletion {
-            GracefulDeletion::Graceful(seconds) => (Rule("API-12"), has_finalizers || seconds > 0),
-            _ => (Rule("API-14"), has_finalizers),
-        };
-        if graceful_deletion == GracefulDeletion::None {
-            if !has_finalizers {
-                return self.remove_without_update(cx, stored, options);
-            }
-            mark_as_deleting(cx, &mut object.meta);
+        if !cx.effects.test(
+            "delete-marks",
+            has_finalizers || graceful_deletion != GracefulDeletion::None,
+        ) {
+            return self.remove_without_update(cx, stored, options);
         }
+        cx.effects.line("delete-mark", LineValue::default);
+        let (rule, seconds) = if let GracefulDeletion::Graceful(seconds) = graceful_deletion {
+            (Rule("API-12"), seconds)
+        } else {
+            mark_as_deleting(cx, &mut object.meta);
+            (Rule("API-14"), 0)
+        };
         let result = if dry_run || object == **stored {
             Arc::new(object)
         } else {
             self.write(cx, object, rule)
         };
+        let object_remains =
+            cx.effects.test("delete-held", has_finalizers) || cx.effects.test("delete-waits", seconds > 0);
         if object_remains || dry_run {
             return Ok(Response::object(status_code(options, !object_remains), result));
         }
@@ -161,6 +203,7 @@ impl ApiServer {
         stored: &Arc<Object>,
         options: &DeleteOptions,
     ) -> ApiResult<Response> {
+        cx.effects.line("delete-remove", LineValue::default);
         let removed_object = if options.is_dry_run() {
             stored.clone()
         } else {
@@ -196,16 +239,12 @@ fn validate_options(cx: &Context<'_>, options: &DeleteOptions) -> ApiResult<()> 
 }
 
 /// Checks the UID and resourceVersion preconditions (API-6).
-fn check_preconditions(meta: &ObjectMeta, options: &DeleteOptions) -> ApiResult<()> {
+fn fails_precondition(meta: &ObjectMeta, options: &DeleteOptions) -> bool {
     let uid_mismatch = options.uid.is_some_and(|uid| uid != meta.uid);
     let version_mismatch = options
         .resource_version
         .is_some_and(|version| version != meta.resource_version);
-    if uid_mismatch || version_mismatch {
-        Err(Response::failure(Reason::Conflict))
-    } else {
-        Ok(())
-    }
+    uid_mismatch || version_mismatch
 }
 
 /// Sets or shortens the grace period and `deletionTimestamp`, if the kind supports graceful deletion (API-12).

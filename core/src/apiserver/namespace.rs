@@ -72,11 +72,16 @@ impl ApiServer {
     ) -> ApiResult<Option<Response>> {
         let code = super::delete::status_code(options, false);
         if stored.meta.is_deleting() {
-            return Ok(has_spec_finalizers(stored).then(|| Response::object(code, stored.clone())));
+            return Ok(has_spec_finalizers(stored).then(|| {
+                cx.effects.test("delete-container", true);
+                Response::object(code, stored.clone())
+            }));
         }
         if IMMORTAL_NAMESPACES.contains(&cx.cluster.names.text(stored.meta.name)) {
             return Err(Response::failure(Reason::Forbidden));
         }
+        cx.effects.test("delete-container", true);
+        cx.effects.line("delete-container-mark", Default::default);
         let mut object = Object::clone(stored);
         object.meta.deletion_timestamp = Some(cx.now.truncate_to_seconds());
         object.meta.finalizers = finalizers_for_policy(&object.meta.finalizers, options);

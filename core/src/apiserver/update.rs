@@ -2,7 +2,7 @@
 
 use super::server::{ApiResult, Context};
 use super::{ApiServer, labels, namespace, node_facts, put, references, validation};
-use crate::model::{Patch, PatchForm, Response, Rule, Target};
+use crate::model::{Effects, LineValue, Patch, PatchForm, Response, Rule, Target};
 use crate::object::{Facts, List, Name, Object, Reason};
 use crate::versions::Switch;
 use alloc::sync::Arc;
@@ -64,11 +64,30 @@ impl ApiServer {
         dry_run: bool,
         rule: Rule,
     ) -> ApiResult<Response> {
-        let should_remove =
-            new.meta.finalizers.is_empty() && stored.meta.is_deleting() && stored.meta.grace_period_is_zero();
-        let has_spec_finalizers = namespace::has_spec_finalizers(&new);
+        // The listing is about finalizers, so it omits all other updates.
+        let is_listed = new.meta.finalizers != stored.meta.finalizers
+            || namespace::has_spec_finalizers(&new) != namespace::has_spec_finalizers(stored);
+        let unlisted = &mut Effects::off();
+        let lines = if is_listed { &mut *cx.effects } else { unlisted };
+        lines.line("update", || LineValue::Object {
+            kind: cx.cluster.kinds.get(new.kind).kind,
+            name: new.meta.name,
+        });
+        lines.line("update-finalizers", || LineValue::names(&new.meta.finalizers));
+        let should_remove = lines.test("update-empty", new.meta.finalizers.is_empty())
+            && lines.test("update-deleting", stored.meta.is_deleting())
+            && lines.test("update-grace", stored.meta.grace_period_is_zero())
+            && lines.test("update-namespace", !namespace::has_spec_finalizers(&new));
+        lines.line(
+            if should_remove {
+                "update-remove"
+            } else {
+                "update-store"
+            },
+            LineValue::default,
+        );
         let new = Arc::new(new);
-        if should_remove && !has_spec_finalizers {
+        if should_remove {
             if !dry_run {
                 let rule = if namespace::is_namespace(cx.cluster, new.kind) {
                     Rule("NS-3")

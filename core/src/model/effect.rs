@@ -2,6 +2,7 @@ use super::action::{InformerId, QueueName};
 use super::api::{Change, Request, Response};
 use super::decision::{Decision, ReferenceClass, ReferenceClassReason};
 use super::gc::{Identity, ResyncOutcome};
+use super::line::{Line, LineValue};
 use super::queue::{Item, QueueReason};
 use super::workloads::WorkloadEffect;
 use crate::object::{Duration, KindId, Name, Object, OwnerReference, Time};
@@ -268,6 +269,8 @@ pub struct Effects {
     /// The Events that the current step recorded. They are collected even if other effects are not.
     pub(crate) events: Vec<Effect>,
     disabled: bool,
+    /// The lines that have run, each with the number of effects before it. `None` unless they are collected.
+    lines: Option<Vec<(usize, Line)>>,
 }
 
 impl Effects {
@@ -277,6 +280,68 @@ impl Effects {
             disabled: true,
             ..Self::default()
         }
+    }
+
+    /// Creates an instance that also collects the lines of code that run.
+    pub fn with_lines() -> Self {
+        Effects {
+            lines: Some(Vec::new()),
+            ..Self::default()
+        }
+    }
+
+    /// Creates an instance for effects that the caller changes before it adds them to this one.
+    pub(crate) fn nested(&self) -> Self {
+        Effects {
+            lines: self.lines.as_ref().map(|_| Vec::new()),
+            ..Self::default()
+        }
+    }
+
+    /// Removes and returns the effects of a [nested](Self::nested) instance, and keeps its lines.
+    pub(crate) fn take_nested(&mut self, mut nested: Effects) -> Vec<Effect> {
+        if let Some(lines) = &mut self.lines {
+            let nested_lines = nested.take_lines().into_iter();
+            lines.extend(nested_lines.map(|(count, line)| (self.list.len() + count, line)));
+        }
+        nested.list
+    }
+
+    /// Reports a line. `build_line` is only called if lines are collected.
+    #[inline]
+    pub(crate) fn push_line(&mut self, build_line: impl FnOnce() -> Line) {
+        if let Some(lines) = &mut self.lines {
+            lines.push((self.list.len(), build_line()));
+        }
+    }
+
+    /// Reports a line that is not a test.
+    #[inline]
+    pub(crate) fn line(&mut self, id: &'static str, value: impl FnOnce() -> LineValue) {
+        self.push_line(|| Line::new(id, value()));
+    }
+
+    /// Reports a test and returns its answer, so that the listing and the simulation cannot disagree.
+    #[inline]
+    pub(crate) fn test(&mut self, id: &'static str, answer: bool) -> bool {
+        self.test_of(id, answer, LineValue::default)
+    }
+
+    /// Like [`Self::test`], with the value that is tested.
+    #[inline]
+    pub(crate) fn test_of(
+        &mut self,
+        id: &'static str,
+        answer: bool,
+        value: impl FnOnce() -> LineValue,
+    ) -> bool {
+        self.push_line(|| Line::test(id, answer, value()));
+        answer
+    }
+
+    /// Removes and returns the collected lines, each with the number of effects before it.
+    pub fn take_lines(&mut self) -> Vec<(usize, Line)> {
+        self.lines.as_mut().map(core::mem::take).unwrap_or_default()
     }
 
     /// Whether effects are collected.

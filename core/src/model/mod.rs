@@ -13,6 +13,7 @@ mod due_reason;
 mod effect;
 mod gc;
 mod knowledge;
+mod line;
 mod nodes;
 mod queue;
 mod random;
@@ -34,6 +35,7 @@ pub use effect::{Actor, Call, Effect, Effects, EventReason, EventRecord, Rule};
 pub(crate) use gc::RestMapper;
 pub use gc::{GraphChange, GraphChangeKind, Identity, NodeId, ResyncOutcome};
 pub use knowledge::{Gaps, Knowledge};
+pub use line::{Line, LineValue};
 pub use nodes::{
     NodeAction, NodeChoice, NodeEffect, NodeFault, NodeFlags, NodeSwitches, NodesConfig, PodId, Rate,
     RefusedCalls, RefusedVerb, SkipReason, ZoneKey, ZoneOrder, ZoneState,

@@ -109,9 +109,9 @@ impl World {
             None => self.run_plan(Actor::Client, plan, node, effects),
             Some(answer) => {
                 // The API server makes these writes itself, so the client's only request is the eviction.
-                let mut inner_effects = Effects::default();
+                let mut inner_effects = effects.nested();
                 self.run_plan(Actor::Client, plan, node, &mut inner_effects);
-                for effect in inner_effects.take() {
+                for effect in effects.take_nested(inner_effects) {
                     if !matches!(effect, Effect::Call(_)) {
                         effects.push(|| effect);
                     }

@@ -1,4 +1,4 @@
-use super::{Action, Rejected, Step, World};
+use super::{Action, Effects, Rejected, Step, World};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -154,14 +154,7 @@ impl History {
             self.position = checkpoint_position;
         }
         while self.position < position {
-            let action = self
-                .action(self.position)
-                .cloned()
-                .ok_or(HistoryError::NoSuchStep)?;
-            self.world
-                .apply_silently(&action)
-                .map_err(HistoryError::Rejected)?;
-            self.position += 1;
+            self.replay_step(&mut Effects::off())?;
         }
         Ok(())
     }
@@ -202,6 +195,16 @@ impl History {
     /// The world at the current position, for interning names. Change its state only through [`History::apply`].
     pub fn world_mut(&mut self) -> &mut World {
         &mut self.world
+    }
+
+    /// Takes the recorded step at the current position again, and adds what it does to `effects`.
+    pub fn replay_step(&mut self, effects: &mut Effects) -> Result<(), HistoryError> {
+        let action = self.action(self.position).cloned();
+        self.world
+            .apply_with(&action.ok_or(HistoryError::NoSuchStep)?, effects)
+            .map_err(HistoryError::Rejected)?;
+        self.position += 1;
+        Ok(())
     }
 
     pub fn limits(&self) -> HistoryLimits {

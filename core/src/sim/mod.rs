@@ -55,8 +55,8 @@ pub mod internal {
     pub use super::metrics::{Metrics, QueueMetrics};
     pub use crate::model::{
         ControlleeExpectations, DeploymentEvent, DueReason, EXPECTATIONS_TIMEOUT, Effects, ExpectationsCheck,
-        Gaps, GraphChange, GraphChangeKind, NamespaceDecision, NodeChoice, NodeId, NodeSwitches, PodEvent,
-        PodId, PodKey, Random, ReferenceClassReason, RefusedVerb, ResyncOutcome, SkipReason, WorkloadEvent,
-        ZoneOrder,
+        Gaps, GraphChange, GraphChangeKind, Line, LineValue, NamespaceDecision, NodeChoice, NodeId,
+        NodeSwitches, PodEvent, PodId, PodKey, Random, ReferenceClassReason, RefusedVerb, ResyncOutcome,
+        SkipReason, WorkloadEvent, ZoneOrder,
     };
 }

@@ -147,7 +147,7 @@ impl World {
             if failed_batch.is_some() && batch > failed_batch {
                 continue;
             }
-            let mut write_effects = Effects::default();
+            let mut write_effects = effects.nested();
             // Admission control finds the spec of a pod in its controller.
             if let Verb::Create(create) = &mut write.request.verb
                 && self.cluster.is_kind(create.object.kind, kinds::CLAIM)
@@ -167,7 +167,7 @@ impl World {
                 };
                 Arc::make_mut(&mut self.manifests).insert(object.meta.uid, manifest);
             }
-            for mut effect in write_effects.take() {
+            for mut effect in effects.take_nested(write_effects) {
                 if let Effect::Written {
                     rule,
                     after,

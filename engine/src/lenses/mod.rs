@@ -1,5 +1,6 @@
 //! The lenses, and what each of them records about a run.
 
+pub mod code;
 mod deletion;
 pub mod events;
 pub mod expectations;

@@ -9,7 +9,7 @@ pub(crate) use user_entries::UserEntry;
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::internal::HistoryLimits;
+use kubeloupe_core::sim::internal::{Effects, HistoryLimits};
 use kubeloupe_core::sim::{Action, Config, Effect, Fault, History, HistoryError, Schedule, World};
 use kubeloupe_formats::scenario::internal::{NextStep, ScenarioProgress, next_step, resolve_action};
 use kubeloupe_formats::scenario::{Scenario, Until};
@@ -59,6 +59,11 @@ struct BranchData {
 }
 
 impl<R: Recorder> Run<R> {
+    /// The caller must leave it at the position at which it was.
+    pub(crate) fn history_mut(&mut self) -> &mut History {
+        &mut self.history
+    }
+
     /// A run that starts with `world` and ends when it is quiescent.
     pub fn new(world: World, recorder: R) -> Self {
         let limits = HistoryLimits {
@@ -385,6 +390,7 @@ impl<R: Recorder> Run<R> {
             .then(|| PendingTitle::new(self.history.world(), action))
             .flatten();
         let needs_effects = !is_new || self.recorder.before(self.history.world(), action);
+        let mut lines = Vec::new();
         if self.keeps_history {
             self.effects = self.history.apply(action)?.effects;
             if self.history.branch().0 == self.branch_data.len() {
@@ -396,19 +402,18 @@ impl<R: Recorder> Run<R> {
             let now = self.world().now();
             self.current_branch_data_mut().times.push(now);
             self.current_branch_data_mut().progress_at.push(progress);
-        } else if needs_effects {
-            self.effects = self
-                .history
-                .world_mut()
-                .apply(action)
-                .map_err(HistoryError::Rejected)?
-                .effects;
         } else {
-            self.effects.clear();
+            let mut effects = match needs_effects {
+                true if self.recorder.needs_lines(action) => Effects::with_lines(),
+                true => Effects::default(),
+                false => Effects::off(),
+            };
             self.history
                 .world_mut()
-                .apply_silently(action)
+                .apply_with(action, &mut effects)
                 .map_err(HistoryError::Rejected)?;
+            self.effects = effects.take();
+            lines = effects.take_lines();
         }
         self.current_branch_data_mut().complete = false;
         let position = 1 + if self.keeps_history {
@@ -427,6 +432,7 @@ impl<R: Recorder> Run<R> {
             world: self.history.world(),
             action,
             effects: &self.effects,
+            lines: &lines,
         });
         Ok(())
     }

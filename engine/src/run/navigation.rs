@@ -152,6 +152,7 @@ impl<R: Recorder> Run<R> {
     /// The step that led to the current position, as a recorder receives it.
     pub fn last_step(&self) -> Option<crate::RecordedStep<'_>> {
         Some(crate::RecordedStep {
+            lines: &[],
             title: self.titles().at(self.position()),
             branch: self.branch(),
             position: self.position(),

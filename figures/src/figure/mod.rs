@@ -5,6 +5,7 @@
 
 mod addition;
 mod cast;
+mod code;
 mod deletion;
 mod error;
 mod frame_file;
@@ -48,5 +49,5 @@ pub use story::Story;
 pub(crate) use timeline::{Lane, LaneKind, LaneSource, MAX_LANES, Timeline};
 pub use workloads::ExpectationsPicture;
 
-/// In a narrower picture of a control loop, the worker is below the controller's other parts instead of beside them.
+/// In a narrower picture of a controller, the worker is below its other parts instead of beside them.
 const MIN_WIDE_LAYOUT_WIDTH: f64 = 560.0;

@@ -88,7 +88,7 @@ pub(crate) struct Appearance {
     pub hidden_patterns: Vec<String>,
     /// The optional details that the deletion view adds.
     pub extra_details: Vec<Detail>,
-    /// Whether the deletion view draws the garbage collector as a control loop, even in a run that gives it no work.
+    /// Whether the deletion view draws the garbage collector with its own graph, even in a run that gives it no work.
     pub always_shows_collector: bool,
     /// Whether the picture shows only symptoms, because the reader has to find their cause.
     pub conceals_causes: bool,

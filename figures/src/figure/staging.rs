@@ -11,7 +11,7 @@ const DIMMED_OPACITY: f64 = 0.3;
 #[rustfmt::skip]
 const PARTS: &[(Lens, &str, &[&str])] = &[
     (Lens::Deletion, "apiServer", &["api-server", "discovery"]),
-    (Lens::Deletion, "controller", &["loop", "collector", "traffic", "namespaces", "rollout"]),
+    (Lens::Deletion, "controller", &["collector", "traffic", "namespaces", "rollout"]),
     (Lens::Deletion, "operators", &["operator"]),
     (Lens::Deletion, "cache", &["memory"]),
     (Lens::Deletion, "queues", &["arrows", "graphChanges", "attemptToDelete", "attemptToOrphan", "absentOwnerCache"]),
@@ -100,7 +100,7 @@ impl Staging {
         for (group, is_focused) in drawing.groups.iter_mut().zip(is_focused) {
             if has_subject
                 && !is_focused
-                && !["request", "clock", "pin", "timeline"].contains(&name_of(group))
+                && !["request", "clock", "pin", "timeline", "code"].contains(&name_of(group))
             {
                 // Light text would vanish on a faded dark panel.
                 let extent = group.extent();

@@ -211,6 +211,9 @@ pub(super) struct StepSpec {
     #[serde(rename = "pin", default)]
     #[cfg_attr(test, schemars(with = "BTreeMap<String, Either<String, Vec<String>>>"))]
     pub(super) pins: Map<String, Value>,
+    /// Shows the listing of the code that has just run, with its values.
+    #[serde(rename = "code", default)]
+    pub(super) shows_code: bool,
     /// A timeline, or only its lanes. It is shown until another step has `timeline`, and `[]` removes it.
     #[cfg_attr(
         test,

@@ -4,6 +4,9 @@ use kubeloupe_engine::text::shorten;
 use tiny_sort::stable::sort_by_key;
 use unicode_width::UnicodeWidthChar;
 
+/// Monospaced characters are this wide, relative to the font size.
+pub(crate) const MONO_WIDTH: f64 = 0.61;
+
 /// A name in a phrase keeps at least this width.
 const MIN_NAME_EMS: f64 = 4.5;
 

@@ -29,6 +29,7 @@ pub use ink::Ink;
 pub use layered::Layered;
 pub(crate) use layout::Placement;
 pub use layout::{Layout, Point, Rect, Size};
+pub(crate) use measure::MONO_WIDTH;
 pub use measure::{fit, text_width, wrap};
 pub(crate) use measure::{fit_among, fit_phrase};
 pub(crate) use motion::Keyframe;

@@ -132,6 +132,7 @@ impl Clip {
             let groups = self.intern(drawing.groups);
             self.keyframes.push(Keyframe {
                 groups,
+                width: drawing.width,
                 height: drawing.height,
                 ..keyframe.clone()
             });

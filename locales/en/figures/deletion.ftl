@@ -129,27 +129,6 @@ deletion_worker_label =
 deletion_event_added = added
 deletion_event_updated = updated
 deletion_more_items = { $count } more
-deletion_owner = Owner { $owner }
-deletion_cached = cached
-deletion_other_uid = other UID
-deletion_outcome =
-    { $outcome ->
-        [keep] A solid owner keeps it
-        [delete] No solid owner is left
-        [cycle] It may be in a cycle
-        [blocked] Blocking dependents: { $count }
-        [unblocked] No dependent blocks it
-        [orphan] Dependents to orphan: { $count }
-        [orphaned] Its dependents are orphaned
-        [noOwners] It has no owners
-        [unknownKind] The kind is not served
-        [scope] The reference is invalid
-        [conflict] Retrying after a conflict
-        [terminating] It is already Terminating
-        [gone] It does not exist
-        [stale] It is no longer virtual
-       *[requeued] Requeued with a back-off
-    }
 deletion_collector_unused = idle
 deletion_collector_unfold = { $title }: { $state }. Show its queues.
 deletion_scale = Scale { $name } to { $count }
@@ -162,8 +141,3 @@ deletion_category = { $category ->
     [access] Access control
    *[other] Other objects
     }
-deletion_queue_purpose = { $queue ->
-    [attemptToOrphan] Owners whose dependents stay
-   *[other] Objects that may be garbage
-    }
-deletion_queue_taken = The worker has { $name }.

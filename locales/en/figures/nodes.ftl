@@ -32,6 +32,13 @@ node_count_draining = NoExecute taint, Pods evicted
 node_pod_not_ready = Not ready
 node_limiter_description = Rate limiter: { $state }
 node_rate_stopped = Stopped
+node_controller = Node lifecycle controller
+node_rate_stopped_because = { $cause ->
+    [all] Stopped: all zones down
+    [small] Stopped: too many down
+    [large] Stopped: too many down
+   *[other] Stopped: the rate is 0
+    }
 node_rate_reason = { $cause ->
     [all] No zone has a ready node.
     [large] A large zone with { $percent } or more not ready.

@@ -64,6 +64,7 @@ timeline_no_lane = { $kind ->
     }
 pin_too_many_fields = This step pins more than { $max } fields. Name fewer objects or paths.
 pin_not_found = No object that matches `{ $name }` has the field `{ $path }` in this run. Write a kind or `Kind namespace/name`, and a path that `kubectl get -o json` shows.
+code_in_hash_view = The hash view has no listing. Remove `code`, or choose the view `deletion`, `nodes` or `expectations`.
 picture_of_later_step = Step { $step } does not come before this one. Give the number that the player shows for an earlier step.
 timeline_history = { $omitted ->
     [0] Timeline of { $name }.

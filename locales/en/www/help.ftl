@@ -4,6 +4,7 @@ help_close = Close the menu or panel
 help_show = Show this help
 help_play = Play or pause
 help_step = Previous or next step
+help_lines = In the Code tab: previous or next line
 help_ends = Go to the start or end
 help_find = Find an object
 help_findings = Show the findings

@@ -68,6 +68,7 @@ nodes_detail_lease = Lease renewed { $time } ago
 ## Faults
 
 nodes_faults = Faults
+nodes_rare_faults = Rare faults and orders
 nodes_no_faults = No faults
 nodes_new_fault = Add a fault at any time
 nodes_add_fault = Add fault
@@ -149,6 +150,8 @@ nodes_add_pod = Add a Pod
 nodes_remove_pod = Remove a Pod
 nodes_remove_node = Remove the node
 nodes_remove_zone = Remove the zone
+nodes_budget_allow = Allow one eviction
+nodes_budget_delete = Delete the budget
 nodes_workload_budget = { $exists ->
     [yes] Disruption budget…
    *[no] Add a disruption budget…

@@ -2,6 +2,7 @@ panel_label = Panel
 panel_open = Open the panel
 panel_close = Close the panel
 panel_steps = Steps
+panel_code = Code
 panel_object = Object
 panel_outcome = Outcome
 panel_settings = Settings

@@ -1,5 +1,5 @@
 playback_all_steps = All steps
-playback_all_steps_about = Stop at every step instead of only at key steps, and name the rules that it follows
+playback_all_steps_about = Stop at every step that changes the picture, and name the rules that it follows
 
 schedule_title = Step order
 schedule_fair = Fair

@@ -122,27 +122,6 @@ deletion_worker_label =
 deletion_event_added = 已添加
 deletion_event_updated = 已更新
 deletion_more_items = 另 { $count } 项
-deletion_owner = 属主 { $owner }
-deletion_cached = 已缓存
-deletion_other_uid = UID 不同
-deletion_outcome =
-    { $outcome ->
-        [keep] 仍有有效属主，予以保留
-        [delete] 已没有有效属主
-        [cycle] 可能处于循环中
-        [blocked] 阻塞删除的依赖对象：{ $count }
-        [unblocked] 没有依赖对象阻塞它
-        [orphan] 要孤立的依赖对象：{ $count }
-        [orphaned] 依赖对象已被孤立
-        [noOwners] 它没有属主
-        [unknownKind] API 不提供该类别
-        [scope] 引用无效
-        [conflict] 发生冲突，正在重试
-        [terminating] 已处于 Terminating 状态
-        [gone] 对象不存在
-        [stale] 已不再是虚拟节点
-       *[requeued] 退避后重新入队
-    }
 deletion_collector_unused = 空闲
 deletion_collector_unfold = { $title }：{ $state }。显示它的队列。
 deletion_scale = 将 { $name } 扩缩到 { $count }
@@ -155,8 +134,3 @@ deletion_category = { $category ->
     [access] 访问控制
    *[other] 其他对象
     }
-deletion_queue_purpose = { $queue ->
-    [attemptToOrphan] 要保留依赖对象的属主
-   *[other] 可能是垃圾的对象
-    }
-deletion_queue_taken = 工作线程取走了 { $name }。

@@ -32,6 +32,13 @@ node_count_draining = NoExecute 污点，Pod 已驱逐
 node_pod_not_ready = 未就绪
 node_limiter_description = 限速器：{ $state }
 node_rate_stopped = 已停止
+node_controller = 节点生命周期控制器
+node_rate_stopped_because = { $cause ->
+    [all] 已停止：所有可用区都已失效
+    [small] 已停止：未就绪节点过多
+    [large] 已停止：未就绪节点过多
+   *[other] 已停止：速率为 0
+    }
 node_rate_reason = { $cause ->
     [all] 所有可用区都没有就绪节点。
     [large] 大型可用区，未就绪比例达到 { $percent }。

@@ -64,6 +64,7 @@ timeline_no_lane = { $kind ->
     }
 pin_too_many_fields = 这一步固定的字段超过 { $max } 个。请减少对象或路径。
 pin_not_found = 这次运行中，与 `{ $name }` 匹配的对象都没有字段 `{ $path }`。请写类别或 `Kind namespace/name`，以及 `kubectl get -o json` 中出现的路径。
+code_in_hash_view = hash 视图没有代码清单。请移除 `code`，或选择 `deletion`、`nodes` 或 `expectations` 视图。
 picture_of_later_step = 第 { $step } 步不在这一步之前。请填写播放器为某个较早步骤显示的编号。
 timeline_history = { $omitted ->
     [0] { $name } 的时间线。

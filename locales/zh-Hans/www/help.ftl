@@ -4,6 +4,7 @@ help_close = 关闭菜单或面板
 help_show = 显示此帮助
 help_play = 播放或暂停
 help_step = 上一步或下一步
+help_lines = 在“代码”标签页中：上一行或下一行
 help_ends = 跳到开头或结尾
 help_find = 查找对象
 help_findings = 显示诊断结果

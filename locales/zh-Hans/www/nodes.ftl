@@ -58,6 +58,7 @@ nodes_detail_lease = Lease 于 { $time }前续约
 ## Faults
 
 nodes_faults = 故障
+nodes_rare_faults = 少见的故障和顺序
 nodes_no_faults = 没有故障
 nodes_new_fault = 在任意时间添加故障
 nodes_add_fault = 添加故障
@@ -119,6 +120,8 @@ nodes_add_pod = 添加一个 Pod
 nodes_remove_pod = 移除一个 Pod
 nodes_remove_node = 移除该节点
 nodes_remove_zone = 移除该可用区
+nodes_budget_allow = 允许一次驱逐
+nodes_budget_delete = 删除这个预算
 nodes_workload_budget = { $exists ->
     [yes] 中断预算…
    *[no] 添加中断预算…

@@ -2,6 +2,7 @@ panel_label = 面板
 panel_open = 打开面板
 panel_close = 关闭面板
 panel_steps = 步骤
+panel_code = 代码
 panel_object = 对象
 panel_outcome = 结果
 panel_settings = 设置

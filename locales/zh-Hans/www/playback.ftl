@@ -1,5 +1,5 @@
 playback_all_steps = 所有步骤
-playback_all_steps_about = 在每一步都停下，而不只是关键步骤，并显示它遵循的规则
+playback_all_steps_about = 在每个改变画面的步骤停下，并指出它遵循的规则
 
 schedule_title = 步骤顺序
 schedule_fair = 公平

@@ -24,7 +24,7 @@ export async function isOpen(page, name) {
   await idle(page);
 }
 
-export const TABS = ["Steps", "Object", "Outcome", "Settings"];
+export const TABS = ["Steps", "Code", "Object", "Outcome", "Settings"];
 
 /** Shows one of the `TABS`, in any language. Returns its content. */
 export async function openTab(page, name) {
@@ -32,7 +32,7 @@ export async function openTab(page, name) {
   if ((await lens.locator(".panel-toggle").getAttribute("aria-expanded")) === "false") {
     await lens.locator(".panel-toggle").click();
   }
-  const order = (await lens.and(page.locator(".hash-lens")).count()) ? ["Object", "Steps", ...TABS.slice(2)] : TABS;
+  const order = (await lens.and(page.locator(".hash-lens")).count()) ? ["Object", "Steps", ...TABS.slice(3)] : TABS;
   await lens.locator(".panel-tabs > button").nth(order.indexOf(name)).click();
   const body = lens.locator(`.side-panel[data-tab="${name}"] .panel-body`);
   await body.waitFor();

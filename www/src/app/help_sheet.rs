@@ -41,6 +41,7 @@ fn shortcuts(shell: &ShellState, is_page: bool) -> Vec<(&'static str, &'static s
             "Shift+↑ Shift+↓ Shift+← Shift+→",
             tr!(lang, help_move),
         ),
+        (is_workbench, ", .", tr!(lang, help_lines)),
         (is_deletion, "Delete", tr!(lang, help_remove)),
         (is_deletion, "+ − 0", tr!(lang, help_zoom)),
         (is_deletion, "1 2 3 4", tr!(lang, help_policy)),

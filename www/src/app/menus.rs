@@ -42,7 +42,7 @@ pub(super) fn source_items(
     let examples = match lens {
         Lens::Deletion => html! {
             if is_page {
-                for sample in Sample::ALL {
+                for sample in Sample::LISTED {
                     <MenuItem label={sample.name} detail={describe_sample(sample, lang)} on_select={on_select(stores, Rc::new(move |stores| stores.open_sample(sample)))} />
                 }
                 {sheet(tr!(lang, source_scenarios), String::new(), Sheet::Scenarios)}

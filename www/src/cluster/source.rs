@@ -58,7 +58,13 @@ const fn in_tests(json: &str) -> Option<&str> {
 }
 
 impl Sample {
-    /// Two Deployments that share a ConfigMap.
+    /// Two Deployments that share a ConfigMap, with a Pod for each node.
+    pub const WEB_APP: Sample = Sample {
+        slug: "web-app",
+        json: Some(include_str!("../../samples/web-app.json")),
+        ..Sample::BASIC
+    };
+    /// The same Deployments with only two Pods. No menu lists it, but links and stored clusters name it.
     pub const BASIC: Sample = Sample {
         slug: "basic",
         name: "web-app",
@@ -83,8 +89,9 @@ impl Sample {
         target: ("Database", "data", "orders"),
     };
     /// The sample that a new tab opens.
-    pub const DEFAULT: Sample = Sample::BASIC;
-    pub const ALL: [Sample; 3] = [Sample::BASIC, Sample::SHOP, Sample::STUCK];
+    pub const DEFAULT: Sample = Sample::WEB_APP;
+    pub const LISTED: [Sample; 3] = [Sample::WEB_APP, Sample::SHOP, Sample::STUCK];
+    pub const ALL: [Sample; 4] = [Sample::WEB_APP, Sample::BASIC, Sample::SHOP, Sample::STUCK];
 
     pub fn of_slug(slug: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|sample| sample.slug == slug)

@@ -2,6 +2,8 @@
 
 mod action_notes;
 mod article_link;
+mod code_tab;
+mod controller_menu;
 mod copy_button;
 mod empty_lens;
 mod fate_mark;
@@ -18,6 +20,8 @@ mod undo_buttons;
 
 pub use action_notes::ActionNotes;
 pub use article_link::ArticleLink;
+pub use code_tab::CodeTab;
+pub use controller_menu::ControllerMenu;
 pub use copy_button::CopyButton;
 pub use empty_lens::EmptyLens;
 pub use fate_mark::FateMark;

@@ -10,6 +10,7 @@ use yew::prelude::*;
 pub enum PanelTab {
     #[default]
     Steps,
+    Code,
     Object,
     Outcome,
     Settings,
@@ -71,20 +72,27 @@ pub fn SidePanel(props: &Props) -> Html {
             );
         }
     });
-    let named = props.tabs.unwrap_or([
-        (PanelTab::Steps, tr!(lang, panel_steps)),
-        (PanelTab::Object, tr!(lang, panel_object)),
-        (PanelTab::Outcome, tr!(lang, panel_outcome)),
-        (PanelTab::Settings, tr!(lang, panel_settings)),
-    ]);
-    let (labels, chosen) = (
-        named.map(|(_, label)| label),
-        named.iter().position(|(tab, _)| *tab == state.tab).unwrap_or(0),
+    let named = props.tabs.map_or_else(
+        || {
+            vec![
+                (PanelTab::Steps, tr!(lang, panel_steps)),
+                (PanelTab::Code, tr!(lang, panel_code)),
+                (PanelTab::Object, tr!(lang, panel_object)),
+                (PanelTab::Outcome, tr!(lang, panel_outcome)),
+                (PanelTab::Settings, tr!(lang, panel_settings)),
+            ]
+        },
+        Vec::from,
     );
-    let mut tabs = labels.map(Segment::word).to_vec();
-    if props.has_warnings {
-        tabs[2].content = html! { <>{labels[2]}<i class="panel-alert" role="img" aria-label={tr!(lang, panel_has_warnings)}></i></> };
-    }
+    let chosen = named.iter().position(|(tab, _)| *tab == state.tab).unwrap_or(0);
+    let title = named[chosen].1;
+    let tabs = Vec::from_iter(named.iter().map(|&(tab, label)| {
+        let mut segment = Segment::word(label);
+        if props.has_warnings && tab == PanelTab::Outcome {
+            segment.content = html! { <>{label}<i class="panel-alert" role="img" aria-label={tr!(lang, panel_has_warnings)}></i></> };
+        }
+        segment
+    }));
     let on_toggle = props.on_change.reform(move |()| PanelState {
         is_open: !state.is_open,
         ..state
@@ -114,7 +122,7 @@ pub fn SidePanel(props: &Props) -> Html {
             if state.is_open {
                 <section class={classes!("side-panel", props.class.clone())} aria-label={tr!(lang, panel_label)} data-tab={format!("{:?}", state.tab)} {onkeydown}>
                     <Segments class="panel-tabs" label={tr!(lang, panel_label)} choices={tabs} {chosen} on_choose={props.on_change.reform(move |index: usize| PanelState::open(named[index].0))} />
-                    <h2 class="panel-title">{labels[chosen]}</h2>
+                    <h2 class="panel-title">{title}</h2>
                     <div class="panel-content"><div key={state.tab as usize} ref={body} class="panel-body" tabindex="0">{props.children.clone()}</div></div>
                 </section>
             }

@@ -8,8 +8,8 @@ use super::patches::{
 use super::shared::{Outcome, SharedState};
 use super::{GcContext, Graph};
 use crate::model::{
-    Cluster, Decision, DeleteOptions, Digester, Effect, Identity, NodeId, Policy, QueueName, QueueReason,
-    ReferenceClass, ReferenceClassReason, Request, Response, Rule, Verb,
+    Cluster, Decision, DeleteOptions, Digester, Effect, Identity, LineValue, NodeId, Policy, QueueName,
+    QueueReason, ReferenceClass, ReferenceClassReason, Request, Response, Rule, Target, Verb,
 };
 use crate::object::{Name, Object, OwnerReference, Time};
 use crate::versions::{Switch, Switches};
@@ -213,16 +213,21 @@ impl RunningAttempt<'_> {
     fn begin(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         let node = &shared.graph[self.node];
         // A virtual node represents an owner that is known only from a reference.
-        if node.is_virtual() {
-            let current = shared.graph.find(self.identity.uid);
-            if current.is_none_or(|current| !shared.graph[current].is_virtual()) {
-                return NextAction::End(Outcome::Forget(QueueReason::StaleVirtual, Rule("GC-31")));
-            }
+        let is_stale = node.is_virtual()
+            && (shared.graph.find(self.identity.uid))
+                .is_none_or(|current| !shared.graph[current].is_virtual());
+        if cx.fx.test("item-stale", is_stale) {
+            return NextAction::End(Outcome::Forget(QueueReason::StaleVirtual, Rule("GC-31")));
         }
-        if node.is_being_deleted() && !node.is_deleting_dependents() {
+        if cx.fx.test(
+            "item-terminating",
+            node.is_being_deleted() && !node.is_deleting_dependents(),
+        ) {
             return NextAction::End(Outcome::Success(QueueReason::AlreadyDeleting, Rule("GC-32")));
         }
-        match request_target(&self.identity, cx.mapper) {
+        let target = request_target(&self.identity, cx.mapper);
+        cx.fx.line("item-get", || lookup_value(&target));
+        match target {
             Ok(target) => NextAction::Call(
                 Step::ReadItem,
                 Request {
@@ -279,19 +284,27 @@ impl RunningAttempt<'_> {
         shared: &mut SharedState,
         cx: &mut GcContext,
     ) -> NextAction {
-        if response.code == 404 {
-            return self.report_missing(Rule("GC-34"), shared, cx);
-        }
-        let Some(live_object) = response.as_object().filter(|_| response.is_success()) else {
+        let live_object = response.as_object().filter(|_| response.is_success());
+        if live_object.is_none() && response.code != 404 {
             return NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-30")));
-        };
-        if live_object.meta.uid != self.identity.uid {
-            return self.report_missing(Rule("GC-34"), shared, cx);
         }
-        if shared.graph[self.node].is_deleting_dependents() {
+        let live_object = live_object.filter(|live_object| live_object.meta.uid == self.identity.uid);
+        cx.fx.test("item-gone", live_object.is_none());
+        let Some(live_object) = live_object else {
+            cx.fx.line("item-virtual-delete", LineValue::default);
+            return self.report_missing(Rule("GC-34"), shared, cx);
+        };
+        if cx
+            .fx
+            .test("item-waits", shared.graph[self.node].is_deleting_dependents())
+        {
+            cx.fx.line("item-dependents", LineValue::default);
             return self.process_deleting_dependents(shared, cx);
         }
-        if live_object.meta.owner_references.is_empty() {
+        if cx
+            .fx
+            .test("item-unowned", live_object.meta.owner_references.is_empty())
+        {
             self.record_decision(Decision::NoOwners, Rule("GC-37"), cx);
             return NextAction::End(Outcome::Success(QueueReason::Done, Rule("GC-37")));
         }
@@ -314,12 +327,21 @@ impl RunningAttempt<'_> {
             total: blocking_count,
             terminating: terminating_count,
         } = shared.graph.blockers(self.node);
-        if blocking_count == 0 {
+        let graph = &shared.graph;
+        cx.fx.line("dependents", || self.identity.into());
+        cx.fx.line("dependents-blockers", || {
+            let dependents = graph.dependents(self.node).map(|dependent| &graph[dependent]);
+            let blockers = dependents.filter(|dependent| dependent.blocker_contribution(uid).total > 0);
+            LineValue::List(blockers.map(|blocker| blocker.identity().into()).collect())
+        });
+        if cx.fx.test("dependents-none", blocking_count == 0) {
+            cx.fx.line("dependents-finalize", || LineValue::Requests);
             let finalizer = Name::FOREGROUND_DELETION;
             self.record_decision(Decision::RemoveFinalizer(finalizer), RULE, cx);
             let (removal, progress) = FinalizerRemoval::begin(self.identity, finalizer, cx);
             return self.continue_finalizer_removal(removal, progress, cx);
         }
+        cx.fx.line("dependents-queue", || LineValue::Queued);
         self.record_decision(
             Decision::WaitForDependents {
                 blocking: blocking_count,
@@ -349,10 +371,13 @@ impl RunningAttempt<'_> {
         };
         for (index, reference) in live_object.meta.owner_references.iter().enumerate().skip(first) {
             let item_namespace = self.identity.namespace;
+            let referenced = Identity::of_reference(reference, item_namespace);
+            cx.fx.line("item-owner", || referenced.into());
             let absent_owner = [Name::EMPTY, item_namespace].into_iter().find_map(|namespace| {
                 let owner = Identity::of_reference(reference, namespace);
                 shared.absent_owners.has(&owner).then_some(owner)
             });
+            cx.fx.test("item-cached", absent_owner.is_some());
             if let Some(owner) = absent_owner {
                 shared.cache_hits += 1;
                 cx.fx.push(|| Effect::CacheHit { owner, rule: RULE });
@@ -365,7 +390,9 @@ impl RunningAttempt<'_> {
                 continue;
             }
             shared.cache_misses += 1;
-            return match request_target(&Identity::of_reference(reference, item_namespace), cx.mapper) {
+            let target = request_target(&referenced, cx.mapper);
+            cx.fx.line("item-get-owner", || lookup_value(&target));
+            return match target {
                 Ok(target) => NextAction::Call(
                     Step::ReadOwner {
                         reference_index: index,
@@ -452,12 +479,23 @@ impl RunningAttempt<'_> {
         reason: ReferenceClassReason,
         cx: &mut GcContext,
     ) {
-        match class {
-            ReferenceClass::Solid => self.solid_owner_count += 1,
-            ReferenceClass::Dangling => self.dangling_owners.push(reference.uid),
-            ReferenceClass::Waiting => self.waiting_owners.push(reference.uid),
-        }
+        let line = match class {
+            ReferenceClass::Solid => {
+                self.solid_owner_count += 1;
+                "item-solid"
+            }
+            ReferenceClass::Dangling => {
+                self.dangling_owners.push(reference.uid);
+                "item-dangling"
+            }
+            ReferenceClass::Waiting => {
+                self.waiting_owners.push(reference.uid);
+                "item-waiting"
+            }
+        };
         let (item, reference) = (self.identity, *reference);
+        cx.fx
+            .line(line, || Identity::of_reference(&reference, item.namespace).into());
         cx.fx.push(|| Effect::Classified {
             item,
             reference,
@@ -470,7 +508,8 @@ impl RunningAttempt<'_> {
     /// Decides whether to keep, patch or delete the object once all its references are classified (GC-41).
     fn decide(&mut self, live_object: &Object, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         const RULE: Rule = Rule("GC-41");
-        if self.solid_owner_count > 0 {
+        if cx.fx.test("item-has-solid", self.solid_owner_count > 0) {
+            cx.fx.line("item-keep", || LineValue::Requests);
             self.dangling_owners.append(self.waiting_owners);
             if self.dangling_owners.is_empty() {
                 self.record_decision(Decision::Keep, RULE, cx);
@@ -487,17 +526,21 @@ impl RunningAttempt<'_> {
             return self.continue_strip(patch, progress);
         }
         let graph = &shared.graph;
-        if !self.waiting_owners.is_empty() && graph.dependents_len(self.node) > 0 {
-            if graph
+        let passes_wait_on = !self.waiting_owners.is_empty() && graph.dependents_len(self.node) > 0;
+        if cx.fx.test("item-has-waiting", passes_wait_on) {
+            let may_be_cycle = graph
                 .dependents(self.node)
-                .any(|dependent| graph[dependent].is_deleting_dependents())
+                .any(|dependent| graph[dependent].is_deleting_dependents());
+            if cx
+                .fx
+                .test_of("item-unblock", may_be_cycle, || LineValue::Requests)
             {
                 self.record_decision(Decision::Unblock, Rule("GC-42"), cx);
                 let change = ReferenceChange::Unblock(graph[self.node].owners());
                 let (patch, progress) = ReferencePatch::begin(self.identity, change, cx.mapper);
                 return self.continue_unblock(patch, progress, cx);
             }
-            return self.delete(Policy::Foreground, cx);
+            return self.delete("item-delete-foreground", Policy::Foreground, cx);
         }
         let policy = if live_object.meta.has_finalizer(Name::ORPHAN) {
             Policy::Orphan
@@ -506,7 +549,7 @@ impl RunningAttempt<'_> {
         } else {
             Policy::Background
         };
-        self.delete(policy, cx)
+        self.delete("item-delete", policy, cx)
     }
 
     fn continue_strip(&mut self, patch: ReferencePatch, progress: Progress) -> NextAction {
@@ -529,7 +572,7 @@ impl RunningAttempt<'_> {
             Progress::Call(request) | Progress::CallAfter(_, request) => {
                 NextAction::Call(Step::Unblock(patch), request)
             }
-            Progress::Done => self.delete(Policy::Foreground, cx),
+            Progress::Done => self.delete("item-delete-foreground", Policy::Foreground, cx),
             Progress::Failed { .. } => NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-59"))),
         }
     }
@@ -550,7 +593,8 @@ impl RunningAttempt<'_> {
         }
     }
 
-    fn delete(&mut self, policy: Policy, cx: &mut GcContext) -> NextAction {
+    fn delete(&mut self, line: &'static str, policy: Policy, cx: &mut GcContext) -> NextAction {
+        cx.fx.line(line, || LineValue::Requests);
         self.record_decision(Decision::Delete(policy), Rule("GC-41"), cx);
         self.delete_request(policy, self.switches.has(Switch::GcDeleteUsesResourceVersion), cx)
     }
@@ -606,6 +650,7 @@ impl RunningAttempt<'_> {
             && with_resource_version
             && let Ok(target) = request_target(&self.identity, cx.mapper)
         {
+            cx.fx.line("item-conflict", || LineValue::Requests);
             return NextAction::Call(
                 Step::ReadAfterConflict { policy },
                 Request {
@@ -653,6 +698,7 @@ impl RunningAttempt<'_> {
     /// Handles a 404 response to the DELETE (GC-45).
     fn on_delete_not_found(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         if self.switches.has(Switch::GcDeleteNotFoundIsVirtualDelete) {
+            cx.fx.line("item-not-found", LineValue::default);
             self.report_missing(Rule("GC-45"), shared, cx)
         } else {
             NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-45")))
@@ -662,5 +708,14 @@ impl RunningAttempt<'_> {
     fn record_decision(&self, decision: Decision, rule: Rule, cx: &mut GcContext) {
         let item = self.identity;
         cx.fx.push(|| Effect::Decided { item, decision, rule });
+    }
+}
+
+/// The value of a line that reads an object: the response, or why no request can be sent.
+fn lookup_value(target: &Result<Target, TargetError>) -> LineValue {
+    match target {
+        Ok(_) => LineValue::Requests,
+        Err(TargetError::Unmapped) => LineValue::Word("unknown-kind"),
+        Err(TargetError::MissingNamespace) => LineValue::Word("wrong-scope"),
     }
 }

@@ -6,8 +6,8 @@ use super::patches::{FinalizerRemoval, Progress, ReferenceChange, ReferencePatch
 use super::shared::{Outcome, SharedState};
 use crate::Map;
 use crate::model::{
-    Cluster, Decision, Digester, Effect, Identity, NodeId, QueueName, QueueReason, Request, Response,
-    RestMapper, Rule,
+    Cluster, Decision, Digester, Effect, Identity, LineValue, NodeId, QueueName, QueueReason, Request,
+    Response, RestMapper, Rule,
 };
 use crate::object::{Name, Time};
 use alloc::vec::Vec;
@@ -92,6 +92,14 @@ impl OrphanWorker {
                 .dependents(node)
                 .map(|dependent| graph[dependent].identity()),
         );
+        cx.fx.line("orphan-dependents", || {
+            LineValue::List(
+                self.dependents
+                    .iter()
+                    .map(|&dependent| dependent.into())
+                    .collect(),
+            )
+        });
         let dependent_count = self.dependents.len() as u32;
         cx.fx.push(|| Effect::Decided {
             item: identity,
@@ -271,11 +279,13 @@ impl RunningAttempt<'_> {
     /// Patches the dependents from index `first`, then removes the owner's `orphan` finalizer.
     fn patch_dependents_from(&mut self, first: usize, cx: &mut GcContext) -> NextAction {
         if let Some(next) = self.next_patch(first, cx.mapper) {
+            cx.fx.line("orphan-patch", || LineValue::Requests);
             return next;
         }
-        if self.has_failed_patch {
+        if cx.fx.test("orphan-failed", self.has_failed_patch) {
             return NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-55")));
         }
+        cx.fx.line("orphan-finalize", || LineValue::Requests);
         let finalizer = Name::ORPHAN;
         let item = self.identity;
         cx.fx.push(|| Effect::Decided {

@@ -7,8 +7,8 @@ use super::shared::SharedState;
 use super::{GcContext, Graph, Node};
 use crate::Map;
 use crate::model::{
-    Change, Effect, EventReason, EventRecord, GraphChange, Identity, Item, NodeId, QueueName, QueueReason,
-    Rule,
+    Change, Effect, EventReason, EventRecord, GraphChange, Identity, Item, LineValue, NodeId, QueueName,
+    QueueReason, Rule,
 };
 use crate::object::{Name, Names, Object, OwnerReference};
 use core::cmp::Ordering;
@@ -17,12 +17,16 @@ impl SharedState {
     /// Applies one change to the graph (upstream: `processGraphChanges`).
     pub(super) fn process_change(&mut self, change: &GraphChange, cx: &mut GcContext) {
         let identity = change.identity(cx.cluster);
+        cx.fx.line("graph", || identity.into());
         cx.fx.push(|| Effect::Dequeued {
             queue: QueueName::GraphChanges,
             item: Item::GraphChange {
                 change: change.kind(),
                 identity,
             },
+        });
+        cx.fx.line("graph-type", || {
+            LineValue::Word(["added", "updated", "deleted", "virtual"][change.kind() as usize])
         });
         let (change, object, starts_orphaning, starts_foreground_deletion) = match change {
             GraphChange::VirtualDelete(_) => return self.process_virtual_delete(identity, cx),
@@ -34,18 +38,24 @@ impl SharedState {
             } => (*change, &**object, *starts_orphaning, *starts_foreground_deletion),
         };
         let mut node = self.graph.find(identity.uid);
-        if let Some(found) = node
-            && self.graph[found].is_virtual()
-        {
+        let virtual_node = node.filter(|&node| self.graph[node].is_virtual());
+        cx.fx.test("graph-virtual", virtual_node.is_some());
+        if let Some(found) = virtual_node {
+            cx.fx.line("graph-observe", LineValue::default);
             node = Some(self.observe_virtual_node(found, identity, cx));
         }
-        let node = match (change, node) {
-            (Change::Deleted, None) => return,
-            (Change::Deleted, Some(node)) => return self.remove_node(node, identity, Rule("GC-17"), cx),
-            (_, None) => self.insert_node(identity, object, cx),
-            (_, Some(node)) => {
-                self.update_node(node, object, starts_foreground_deletion && !starts_orphaning, cx)
+        if !cx.fx.test("graph-exists", change != Change::Deleted) {
+            cx.fx.test("graph-unknown", node.is_none());
+            if let Some(node) = node {
+                cx.fx.test("graph-disputed", false);
+                self.remove_node(node, identity, Rule("GC-17"), cx);
             }
+            return;
+        }
+        cx.fx.test("graph-new", node.is_none());
+        let node = match node {
+            None => self.insert_node(identity, object, cx),
+            Some(node) => self.update_node(node, object, starts_foreground_deletion && !starts_orphaning, cx),
         };
         self.graph.update_blocker_counts(node);
         self.process_transitions(node, starts_orphaning, starts_foreground_deletion, cx);
@@ -115,6 +125,7 @@ impl SharedState {
 
     /// Adds a node for a newly observed object (GC-14).
     fn insert_node(&mut self, identity: Identity, object: &Object, cx: &mut GcContext) -> NodeId {
+        cx.fx.line("graph-insert", LineValue::default);
         let meta = &object.meta;
         let mut node = Node::new_observed(identity, meta.owner_references.clone());
         if meta.is_deleting() {
@@ -128,6 +139,7 @@ impl SharedState {
             node: identity,
             rule: Rule("GC-14"),
         });
+        cx.fx.line("graph-link", || LineValue::Queued);
         self.link_to_owners(node, meta.owner_references.iter(), cx);
         node
     }
@@ -140,6 +152,7 @@ impl SharedState {
         starts_foreground_deletion: bool,
         cx: &mut GcContext,
     ) -> NodeId {
+        cx.fx.line("graph-update", LineValue::default);
         let meta = &object.meta;
         let old = self.graph[node].owners().clone();
         let new = &meta.owner_references;
@@ -157,6 +170,7 @@ impl SharedState {
                 rule: Rule("GC-15"),
             });
         }
+        cx.fx.line("graph-relink", || LineValue::Queued);
         if let Some(diff) = diff {
             let removed = diff
                 .removed(&old)
@@ -196,9 +210,11 @@ impl SharedState {
         cx: &mut GcContext,
     ) {
         const RULE: Rule = Rule("GC-16");
-        if starts_orphaning {
+        if cx.fx.test("graph-orphans", starts_orphaning) {
+            cx.fx.line("graph-queue-orphan", || LineValue::Queued);
             self.enqueue_to_orphan(node, QueueReason::StartsOrphaning, RULE, cx);
-        } else if starts_foreground_deletion {
+        } else if cx.fx.test("graph-waits", starts_foreground_deletion) {
+            cx.fx.line("graph-queue-waiting", || LineValue::Queued);
             self.graph.node_mut(node).set_deleting_dependents();
             self.enqueue_dependents_to_delete(node, |_, _| true, QueueReason::OwnerWaits, RULE, cx);
             self.enqueue_to_delete(node, QueueReason::StartsWaiting, RULE, cx);
@@ -251,15 +267,18 @@ impl SharedState {
 
     /// Removes a node after a delete event (GC-17) or a virtual delete event (GC-18).
     fn remove_node(&mut self, node: NodeId, event_identity: Identity, rule: Rule, cx: &mut GcContext) {
+        cx.fx.line("graph-remove", LineValue::default);
         self.graph.detach(node);
         cx.fx.push(|| Effect::NodeRemoved {
             node: self.graph[node].identity(),
             rule,
         });
-        if self.graph.dependents_len(node) > 0 {
+        if cx.fx.test("graph-absent", self.graph.dependents_len(node) > 0) {
             self.remember_absent(event_identity, rule, cx);
         }
+        cx.fx.line("graph-queue-dependents", || LineValue::Queued);
         self.enqueue_dependents_to_delete(node, |_, _| true, QueueReason::OwnerRemoved, rule, cx);
+        cx.fx.line("graph-queue-owners", || LineValue::Queued);
         let owners = self.graph[node].owners().clone();
         for reference in &owners {
             if let Some(owner) = self.graph.find(reference.uid)
@@ -282,7 +301,11 @@ impl SharedState {
     /// Processes a worker's report that no object has this identity (GC-18).
     fn process_virtual_delete(&mut self, absent_identity: Identity, cx: &mut GcContext) {
         const RULE: Rule = Rule("GC-18");
-        let Some(node) = self.graph.find(absent_identity.uid) else {
+        let node = self.graph.find(absent_identity.uid);
+        cx.fx.test("graph-virtual", false);
+        cx.fx.test("graph-exists", false);
+        cx.fx.test("graph-unknown", node.is_none());
+        let Some(node) = node else {
             return;
         };
         let (owner_identity, is_virtual) = (self.graph[node].identity(), self.graph[node].is_virtual());
@@ -299,9 +322,10 @@ impl SharedState {
         } else {
             owner_identity == absent_identity
         };
-        if should_remove {
+        if !cx.fx.test("graph-disputed", !should_remove) {
             return self.remove_node(node, absent_identity, RULE, cx);
         }
+        cx.fx.line("graph-queue-matching", || LineValue::Queued);
         if has_match {
             self.remember_absent(absent_identity, RULE, cx);
             let has_matching_reference =

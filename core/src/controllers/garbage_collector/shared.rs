@@ -2,7 +2,8 @@
 
 use super::{AbsentOwnerCache, GcContext, Graph};
 use crate::model::{
-    Cluster, Digester, Effect, Effects, GraphChange, Identity, Item, NodeId, QueueName, QueueReason, Rule,
+    Cluster, Digester, Effect, Effects, GraphChange, Identity, Item, LineValue, NodeId, QueueName,
+    QueueReason, Rule,
 };
 use crate::queue::{Added, WorkQueue};
 use crate::versions::Switches;
@@ -59,6 +60,10 @@ impl SharedState {
 
     pub(super) fn take(&mut self, queue: QueueName, cx: &mut GcContext) -> Option<NodeId> {
         let node = self.queue_mut(queue).take()?;
+        let is_orphaning = queue == QueueName::AttemptToOrphan;
+        cx.fx.line(if is_orphaning { "orphan" } else { "item" }, || {
+            self.graph[node].identity().into()
+        });
         cx.fx.push(|| Effect::Dequeued {
             queue,
             item: self.item(node),
@@ -202,7 +207,18 @@ impl SharedState {
                     rule,
                 });
             }
-            Outcome::Retry(reason, rule) => self.add_rate_limited(queue, node, reason, rule, cx),
+            Outcome::Retry(reason, rule) => {
+                let is_orphaning = queue == QueueName::AttemptToOrphan;
+                cx.fx.line(
+                    if is_orphaning {
+                        "orphan-retry"
+                    } else {
+                        "item-retry"
+                    },
+                    || LineValue::Reason(reason),
+                );
+                self.add_rate_limited(queue, node, reason, rule, cx);
+            }
         }
         self.queue_mut(queue).done(node);
         let SharedState {

@@ -6,7 +6,7 @@
 use super::lifecycle::eviction_rate_for;
 use super::monitor_pass::MonitorPass;
 use super::{Crash, NodeContext, NodeLifecycle, ZoneMetrics};
-use crate::model::{NodeEffect, Rate, ZoneKey, ZoneOrder, ZoneState};
+use crate::model::{LineValue, NodeEffect, Rate, ZoneKey, ZoneOrder, ZoneState};
 use crate::object::Name;
 use alloc::vec::Vec;
 use tiny_sort::stable::{sort_by, sort_by_key};
@@ -28,30 +28,45 @@ impl NodeLifecycle {
         pass: &MonitorPass,
         order: ZoneOrder,
     ) {
+        cx.fx.line("disruption", LineValue::default);
         let statuses = self.compute_zone_statuses(cx, pass);
         let all_disrupted = statuses
             .iter()
             .all(|status| status.state == ZoneState::FullDisruption);
+        cx.fx.test("disruption-all", all_disrupted);
         let all_were_disrupted = self.clear_absent_zones(cx, &statuses, order);
-        match (all_disrupted, all_were_disrupted) {
-            (true, true) => {}
-            (true, false) => self.enter_master_disruption(cx, pass),
-            (false, true) => self.leave_master_disruption(cx, pass, &statuses),
-            (false, false) => self.apply_state_changes(cx, &statuses),
+        cx.fx.test("disruption-were", all_were_disrupted);
+        if cx
+            .fx
+            .test("disruption-still", all_disrupted && all_were_disrupted)
+        {
+            return;
+        }
+        if cx.fx.test("disruption-enters", all_disrupted) {
+            self.enter_master_disruption(cx, pass);
+        } else if cx.fx.test("disruption-leaves", all_were_disrupted) {
+            self.leave_master_disruption(cx, pass, &statuses);
+        } else {
+            self.apply_state_changes(cx, &statuses);
         }
     }
 
     /// Updates the metrics of the zones with counted nodes, and returns their new states, sorted by key (ZN-6 step 1).
-    fn compute_zone_statuses(&mut self, cx: &NodeContext<'_>, pass: &MonitorPass) -> Vec<ZoneStatus> {
+    fn compute_zone_statuses(&mut self, cx: &mut NodeContext<'_>, pass: &MonitorPass) -> Vec<ZoneStatus> {
         let names = &cx.cluster.names;
         let mut statuses: Vec<ZoneStatus> = pass
             .zone_counts
             .iter()
-            .map(|(&zone, &(ready, not_ready))| ZoneStatus {
-                zone,
-                state: ZoneState::from_counts(ready, not_ready, &self.flags),
-                size: ready + not_ready,
-                not_ready,
+            .map(|(&zone, &(ready, not_ready))| {
+                cx.fx.line("zone", || LineValue::Zone(zone));
+                let state = ZoneState::compute(ready, not_ready, &self.flags, cx.fx);
+                cx.fx.line("disruption-state", || LineValue::Word(state.text()));
+                ZoneStatus {
+                    zone,
+                    state,
+                    size: ready + not_ready,
+                    not_ready,
+                }
             })
             .collect();
         sort_by(&mut statuses, |left, right| left.zone.compare(right.zone, names));
@@ -140,6 +155,7 @@ impl NodeLifecycle {
 
     /// Removes the NoExecute taints from all nodes and stops evictions in all zones (ZN-8).
     fn enter_master_disruption(&mut self, cx: &mut NodeContext<'_>, pass: &MonitorPass) {
+        cx.fx.line("disruption-untaint", || LineValue::Requests);
         cx.report("ZN-8", || NodeEffect::MasterDisruptionEntered);
         for node in &pass.nodes {
             self.mark_reachable(cx, node);
@@ -147,6 +163,7 @@ impl NodeLifecycle {
                 return;
             }
         }
+        cx.fx.line("disruption-stop-all", LineValue::default);
         for index in 0..self.zones().len() {
             let zone = &self.zones()[index];
             let (key, state, metrics) = (zone.key, zone.state, zone.metrics);
@@ -173,6 +190,7 @@ impl NodeLifecycle {
         pass: &MonitorPass,
         statuses: &[ZoneStatus],
     ) {
+        cx.fx.line("disruption-restart", LineValue::default);
         cx.report("ZN-9", || NodeEffect::MasterDisruptionLeft);
         for node in &pass.nodes {
             let name = node.meta.name;
@@ -189,8 +207,7 @@ impl NodeLifecycle {
             }
         }
         for &status in statuses {
-            let rate = eviction_rate_for(&self.flags, status.state, status.size);
-            self.change_state(cx, status, rate);
+            self.set_limiter(cx, status);
         }
     }
 
@@ -207,10 +224,16 @@ impl NodeLifecycle {
                 not_ready: 0,
             });
             if old_state.is_some_and(|old_state| old_state != new_status.state) {
-                let rate = eviction_rate_for(&self.flags, new_status.state, new_status.size);
-                self.change_state(cx, new_status, rate);
+                self.set_limiter(cx, new_status);
             }
         }
+    }
+
+    /// Upstream: `setLimiterInZone` (ZN-5).
+    fn set_limiter(&mut self, cx: &mut NodeContext<'_>, status: ZoneStatus) {
+        cx.fx.line("disruption-zone", || LineValue::Zone(status.zone));
+        let rate = eviction_rate_for(&self.flags, status.state, status.size, cx.fx);
+        self.change_state(cx, status, rate);
     }
 
     /// Stores the zone's new state, and swaps its limiter if there is a `rate` (ZN-5).

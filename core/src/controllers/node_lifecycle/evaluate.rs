@@ -3,7 +3,7 @@
 use super::health::SeenLease;
 use super::monitor_pass::MonitorPass;
 use super::{Health, NodeContext, NodeLifecycle, NodeStores, Owner, pods, taints};
-use crate::model::{EventReason, NodeEffect, SkipReason, Verb, ZoneKey};
+use crate::model::{EventReason, LineValue, NodeEffect, SkipReason, Verb, ZoneKey};
 use crate::object::{ConditionStatus, Duration, Facts, Name, NodeCondition, NodeFacts, Object, Time};
 use alloc::boxed::Box;
 use alloc::format;
@@ -47,6 +47,7 @@ impl NodeLifecycle {
         passed_breaker_check: bool,
     ) {
         let name = node.meta.name;
+        cx.fx.line("monitor", || LineValue::Name(name));
         let transition = match self.update_health_with_retries(cx, &mut node, passed_breaker_check) {
             Ok(transition) => transition,
             Err(reason) => {
@@ -68,7 +69,9 @@ impl NodeLifecycle {
             .labels
             .iter()
             .any(|&(label, _)| label == Name::EXCLUDE_DISRUPTION);
-        if let Some(pass) = self.pass.as_mut().filter(|_| !is_excluded) {
+        if cx.fx.test("monitor-count", !is_excluded)
+            && let Some(pass) = &mut self.pass
+        {
             count_node_in_zone(pass, &node, transition.current);
         }
         if let Some(current) = transition.current
@@ -96,11 +99,12 @@ impl NodeLifecycle {
             }
             return false;
         }
-        let status = if self.switches.noexecute_by_current_condition {
-            current
+        let (line, status) = if self.switches.noexecute_by_current_condition {
+            ("monitor-current", current)
         } else {
-            observed
+            ("monitor-observed", observed)
         };
+        cx.fx.line(line, || LineValue::Word(status.text()));
         self.reconcile_no_execute_taints(cx, node, status);
         if self.has_halted_on_crash() {
             return false;
@@ -109,7 +113,8 @@ impl NodeLifecycle {
             self.record_event(cx, node, EventReason::NodeNotReady);
         }
         let is_retry = observed != ConditionStatus::True && self.nodes_to_retry.contains(&name);
-        if became_not_ready || is_retry {
+        if cx.fx.test("monitor-lost", became_not_ready || is_retry) {
+            cx.fx.line("monitor-pods", || LineValue::Requests);
             let pods = self.pods_on_node(name, &cx.cluster.names);
             if !pods::mark_not_ready(cx, name, &pods) {
                 self.nodes_to_retry.insert(name);
@@ -148,7 +153,8 @@ impl NodeLifecycle {
         passed_breaker_check: bool,
     ) -> Result<ReadyTransition, HealthUpdateError> {
         let name = node.meta.name;
-        if !passed_breaker_check && !self.breaker_allows_evaluation(cx) {
+        let is_cache_behind = !passed_breaker_check && !self.breaker_allows_evaluation(cx);
+        if cx.fx.test("monitor-behind", is_cache_behind) {
             // If this is the node's first evaluation, upstream stores a nil entry (CB-11).
             self.health.entry(name).or_insert(None);
             return Err(HealthUpdateError::SkippedByBreaker(SkipReason::Stale));
@@ -157,7 +163,13 @@ impl NodeLifecycle {
         let observed = posted_ready.unwrap_or_else(|| assumed_ready_condition(node));
         let (mut health, grace_period) = self.refreshed_health(&*cx.stores, cx.now, node, posted_ready);
         // `probe` is the time of the last observed heartbeat.
-        if cx.now <= health.probe + grace_period {
+        cx.fx
+            .line("monitor-silence", || LineValue::Duration(cx.now - health.probe));
+        let is_silent = cx.now > health.probe + grace_period;
+        if !cx
+            .fx
+            .test_of("monitor-silent", is_silent, || LineValue::Duration(grace_period))
+        {
             self.health.insert(name, Some(health));
             return Ok(ReadyTransition {
                 observed: observed.status,
@@ -176,6 +188,7 @@ impl NodeLifecycle {
             self.health.insert(name, Some(health));
             return Err(HealthUpdateError::SkippedByBreaker(reason));
         }
+        cx.fx.line("monitor-unknown", || LineValue::Requests);
         if MONITORED_CONDITIONS.iter().all(|&kind| is_unknown(node, kind)) {
             self.health.insert(name, Some(health));
             return Ok(ReadyTransition {
@@ -319,18 +332,18 @@ impl NodeLifecycle {
         node: Name,
         cached_lease: Option<SeenLease>,
     ) -> Result<(), SkipReason> {
+        cx.fx.line("monitor-lease", || LineValue::Requests);
         let response = cx.request(cx.lease_key(node), Verb::Get);
-        let Some(live_lease) = response.as_object() else {
-            return if taints::is_not_found(&response) {
-                Ok(())
-            } else {
-                Err(SkipReason::Lookup)
-            };
-        };
-        let version = live_lease.meta.resource_version;
-        if cached_lease.is_some_and(|lease| lease.resource_version == version) {
-            return Ok(());
+        if response.as_object().is_none() && !taints::is_not_found(&response) {
+            return Err(SkipReason::Lookup);
         }
+        let live_version = response.as_object().map(|lease| lease.meta.resource_version);
+        let other_version = live_version
+            .filter(|&version| cached_lease.is_none_or(|lease| lease.resource_version != version));
+        cx.fx.test("monitor-stale", other_version.is_some());
+        let Some(version) = other_version else {
+            return Ok(());
+        };
         let version_text = format!("{version}");
         self.consistency_store.wrote_at(
             Owner::default(),
@@ -349,15 +362,21 @@ impl NodeLifecycle {
         node: &Object,
         ready: ConditionStatus,
     ) {
+        cx.fx.test("monitor-ready", ready == ConditionStatus::True);
         let (taint, opposite_taint) = match ready {
             ConditionStatus::True => {
+                cx.fx.line("monitor-reachable", || LineValue::Requests);
                 self.mark_reachable(cx, node);
                 return;
             }
             ConditionStatus::False => (Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE),
             ConditionStatus::Unknown => (Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY),
         };
-        if taints::has_taint(node, opposite_taint, Name::NO_EXECUTE) {
+        if cx.fx.test(
+            "monitor-opposite",
+            taints::has_taint(node, opposite_taint, Name::NO_EXECUTE),
+        ) {
+            cx.fx.line("monitor-swap", || LineValue::Requests);
             taints::swap(cx, node, &[taint], &[opposite_taint], Name::NO_EXECUTE);
         } else {
             self.mark_for_tainting(cx, node, taint);
@@ -371,7 +390,11 @@ impl NodeLifecycle {
             return;
         };
         let was_queued = !taints::has_taint(node, taint, Name::NO_EXECUTE) && queue.remove(name);
-        if queue.add(name, now) && !was_queued {
+        let is_new = queue.add(name, now) && !was_queued;
+        cx.fx.line("monitor-queue", || {
+            LineValue::Word(if is_new { "queued" } else { "already-queued" })
+        });
+        if is_new {
             cx.report("NT-7", || NodeEffect::Queued { node: name, zone });
         }
     }

@@ -4,8 +4,8 @@ use super::{
     ConsistencyStore, Health, Limiter, NodeContext, RateLimitedQueue, Zone, ZoneMetrics, no_schedule, taints,
 };
 use crate::model::{
-    Change, Cluster, Digester, EventReason, NodeEffect, NodeFlags, NodeSwitches, PodId, Rate, SkipReason,
-    ZoneKey, ZoneOrder, ZoneState,
+    Change, Cluster, Digester, Effects, EventReason, LineValue, NodeEffect, NodeFlags, NodeSwitches, PodId,
+    Rate, SkipReason, ZoneKey, ZoneOrder, ZoneState,
 };
 use crate::object::{Facts, Name, Names, Object, ObjectKey};
 use crate::{Map, Set};
@@ -395,12 +395,29 @@ pub(super) fn node_of(pod: &Object) -> Name {
 }
 
 /// The eviction rate for a zone in this state, or `None` if the state leaves the limiter unchanged (ZN-5).
-pub(super) fn eviction_rate_for(flags: &NodeFlags, state: ZoneState, size: u32) -> Option<Rate> {
-    match state {
-        ZoneState::Normal | ZoneState::FullDisruption => Some(flags.eviction_rate),
-        ZoneState::PartialDisruption => Some(Rate::new(flags.reduced_rate(size))),
-        ZoneState::Initial | ZoneState::Empty => None,
-    }
+pub(super) fn eviction_rate_for(
+    flags: &NodeFlags,
+    state: ZoneState,
+    size: u32,
+    effects: &mut Effects,
+) -> Option<Rate> {
+    let is_partial = state == ZoneState::PartialDisruption;
+    effects.test_of("disruption-partial", is_partial, || LineValue::Word(state.text()));
+    let (line, rate) = match state {
+        ZoneState::Initial | ZoneState::Empty => return None,
+        ZoneState::Normal | ZoneState::FullDisruption => ("disruption-normal", flags.eviction_rate),
+        ZoneState::PartialDisruption => {
+            effects.line("disruption-size", || LineValue::Count(size.into()));
+            let threshold = || LineValue::Count(flags.large_cluster_size_threshold.into());
+            if effects.test_of("disruption-large", flags.is_large_zone(size), threshold) {
+                ("disruption-slow", flags.secondary_eviction_rate)
+            } else {
+                ("disruption-stop", Rate::new(0.0))
+            }
+        }
+    };
+    effects.line(line, || LineValue::Rate(rate));
+    Some(rate)
 }
 
 pub(super) fn pod_key(cx: &NodeContext<'_>, pod: PodId) -> ObjectKey {

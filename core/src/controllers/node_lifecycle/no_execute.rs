@@ -2,7 +2,7 @@
 
 use super::evaluate::ready_condition;
 use super::{Crash, NodeContext, NodeLifecycle, TryOutcome, taints};
-use crate::model::{NodeEffect, ZoneKey};
+use crate::model::{LineValue, NodeEffect, ZoneKey};
 use crate::object::{ConditionStatus, Duration, Name, Time};
 
 /// The retry delay for a node that cannot be read or has no Ready condition (K-12).
@@ -36,14 +36,25 @@ impl NodeLifecycle {
 
     fn process_zone_queue(&mut self, cx: &mut NodeContext<'_>, index: usize) {
         let zone = self.zones()[index].key;
+        cx.fx.line("taint", || LineValue::Zone(zone));
         loop {
             let now = cx.now;
             let Some(queue) = &mut self.zones_mut()[index].queue else {
                 break;
             };
-            let TryOutcome::Due(entry) = queue.try_next(now) else {
+            let next = queue.try_next(now);
+            let length = || LineValue::Count(queue.queue().heap().len() as i64);
+            cx.fx.line("taint-waiting", length);
+            if next != TryOutcome::Empty && cx.fx.test("taint-no-token", next == TryOutcome::NoToken) {
+                let wait = || queue.limiter().next_token(now);
+                cx.fx.line("taint-wait", || {
+                    wait().map_or(LineValue::Word("never"), LineValue::Duration)
+                });
+            }
+            let TryOutcome::Due(entry) = next else {
                 break;
             };
+            cx.fx.line("taint-node", || LineValue::Name(entry.value));
             let outcome = self.apply_no_execute_taint(cx, entry.value);
             if self.has_halted_on_crash() {
                 return;
@@ -51,6 +62,8 @@ impl NodeLifecycle {
             let Some(queue) = &mut self.zones_mut()[index].queue else {
                 break;
             };
+            cx.fx
+                .test("taint-failed", matches!(outcome, TaintOutcome::Failed(_)));
             match outcome {
                 TaintOutcome::Tainted | TaintOutcome::NotNeeded => queue.succeeded(entry),
                 TaintOutcome::Failed(delay) => queue.failed(entry, delay, now),
@@ -70,10 +83,19 @@ impl NodeLifecycle {
         if cx.stores.node_read_fails(name) {
             return TaintOutcome::Failed(LOOKUP_RETRY_DELAY);
         }
-        let Some(node) = cx.stores.node(name).cloned() else {
+        let node = cx.stores.node(name).cloned();
+        let status = node
+            .as_deref()
+            .and_then(ready_condition)
+            .map(|ready| ready.status);
+        cx.fx.test(
+            "taint-needed",
+            node.is_some() && status != Some(ConditionStatus::True),
+        );
+        let Some(node) = node else {
             return TaintOutcome::NotNeeded;
         };
-        let (to_add, to_remove) = match ready_condition(&node).map(|ready| ready.status) {
+        let (to_add, to_remove) = match status {
             None => {
                 // Up to 1.29, upstream panics on a node without a Ready condition. Later versions retry it.
                 if !self.switches.missing_ready_retries {
@@ -85,6 +107,13 @@ impl NodeLifecycle {
             Some(ConditionStatus::False) => (Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE),
             Some(ConditionStatus::Unknown) => (Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY),
         };
+        let key = if to_add == Name::TAINT_NOT_READY {
+            "not-ready"
+        } else {
+            "unreachable"
+        };
+        cx.fx.line("taint-key", || LineValue::Word(key));
+        cx.fx.line("taint-patch", || LineValue::Requests);
         if !taints::swap(cx, &node, &[to_add], &[to_remove], Name::NO_EXECUTE) {
             return TaintOutcome::Failed(Duration::ZERO);
         }

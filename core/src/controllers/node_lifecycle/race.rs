@@ -6,7 +6,7 @@
 
 use super::NodeLifecycle;
 use super::lifecycle::eviction_rate_for;
-use crate::model::{ZoneKey, ZoneState};
+use crate::model::{Effects, ZoneKey, ZoneState};
 use crate::object::Time;
 
 impl NodeLifecycle {
@@ -21,7 +21,7 @@ impl NodeLifecycle {
         let racing_zone = self.zones().iter().find(|zone| {
             let stops_evictions = |counts: &(u32, u32)| {
                 let state = state_of(counts);
-                let rate = eviction_rate_for(&self.flags, state, counts.0 + counts.1);
+                let rate = eviction_rate_for(&self.flags, state, counts.0 + counts.1, &mut Effects::off());
                 all_disrupted || zone.state != Some(state) && rate.is_some_and(|rate| rate.get() <= 0.0)
             };
             zone.can_taint_node(now) && zone_counts.get(&zone.key).is_some_and(stops_evictions)

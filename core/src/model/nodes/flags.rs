@@ -87,11 +87,15 @@ impl NodeFlags {
 
     /// The eviction rate of a partially disrupted zone with `size` nodes (upstream: `ReducedQPSFunc`, ZN-4).
     pub fn reduced_rate(&self, size: u32) -> f32 {
-        if i64::from(size) > i64::from(self.large_cluster_size_threshold) {
+        if self.is_large_zone(size) {
             self.secondary_eviction_rate.get()
         } else {
             0.0
         }
+    }
+
+    pub(crate) fn is_large_zone(&self, size: u32) -> bool {
+        i64::from(size) > i64::from(self.large_cluster_size_threshold)
     }
 }
 

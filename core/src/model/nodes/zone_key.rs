@@ -1,4 +1,5 @@
 use super::flags::NodeFlags;
+use crate::model::{Effects, LineValue, Rate};
 use crate::object::{Name, Names, Object};
 use alloc::string::String;
 use core::cmp::Ordering;
@@ -74,14 +75,29 @@ pub enum ZoneState {
 impl ZoneState {
     /// Upstream: `ComputeZoneState` (ZN-3). Like upstream, it compares the fraction with the threshold as `f32`.
     pub fn from_counts(ready: u32, not_ready: u32, flags: &NodeFlags) -> Self {
+        Self::compute(ready, not_ready, flags, &mut Effects::off())
+    }
+
+    /// Like [`Self::from_counts`], and reports its lines.
+    pub(crate) fn compute(ready: u32, not_ready: u32, flags: &NodeFlags, effects: &mut Effects) -> Self {
         let fraction = not_ready as f32 / (not_ready + ready) as f32;
-        if ready == 0 && not_ready > 0 {
-            ZoneState::FullDisruption
-        } else if not_ready > 2 && fraction >= flags.unhealthy_zone_threshold.get() {
-            ZoneState::PartialDisruption
+        let threshold = flags.unhealthy_zone_threshold;
+        effects.line("zone-ready", || LineValue::Count(ready.into()));
+        effects.line("zone-not-ready", || LineValue::Count(not_ready.into()));
+        effects.line("zone-share", || LineValue::Share(Rate::new(fraction)));
+        let (line, state) = if effects.test("zone-down", ready == 0 && not_ready > 0) {
+            ("zone-full", ZoneState::FullDisruption)
+        } else if effects.test("zone-many", not_ready > 2)
+            && effects.test_of("zone-threshold", fraction >= threshold.get(), || {
+                LineValue::Share(threshold)
+            })
+        {
+            ("zone-partial", ZoneState::PartialDisruption)
         } else {
-            ZoneState::Normal
-        }
+            ("zone-normal", ZoneState::Normal)
+        };
+        effects.line(line, LineValue::default);
+        state
     }
 
     /// Upstream's name for the state.

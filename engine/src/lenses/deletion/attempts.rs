@@ -5,8 +5,7 @@ use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::{Policy, Verb};
 use kubeloupe_core::controllers::garbage_collector::Identity;
 use kubeloupe_core::object::{Name, ObjectKey};
-use kubeloupe_core::sim::internal::ReferenceClassReason;
-use kubeloupe_core::sim::{Action, Decision, Effect, Item, QueueName, QueueReason, ReferenceClass, WorkerId};
+use kubeloupe_core::sim::{Action, Effect, Item, QueueName, ReferenceClass, WorkerId};
 
 /// The maximum length of the [`AttemptLog`], which bounds its memory in a large run. Once the log is full, attempts
 /// that span several steps are not drawn.
@@ -14,7 +13,7 @@ const MAX_ENTRIES: usize = 50_000;
 /// How many entries a lookup searches, from the newest.
 const SEARCH_LIMIT: usize = 2_000;
 
-/// One operation of a worker during an attempt. The deletion view draws each as a line in the worker's box.
+/// One operation of a worker during an attempt, as the deletion view draws it.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Operation {
     /// The worker takes an item from a queue. Every attempt starts with this.
@@ -27,11 +26,7 @@ pub enum Operation {
         code: u16,
     },
     /// The worker classifies the reference to this owner.
-    Classified(Identity, ReferenceClass, ReferenceClassReason),
-    Decided(Decision),
-    /// The worker finds nothing to do.
-    Skipped(QueueReason),
-    Requeued,
+    Classified(Identity, ReferenceClass),
 }
 
 pub fn http_method(verb: &Verb) -> &'static str {
@@ -45,7 +40,7 @@ pub fn http_method(verb: &Verb) -> &'static str {
 }
 
 /// The propagation policy of a DELETE, or the field that a PATCH changes. Empty for other requests.
-fn request_detail(verb: &Verb) -> &'static str {
+pub fn request_detail(verb: &Verb) -> &'static str {
     match verb {
         Verb::Delete(options) => match options.policy {
             Some(Policy::Foreground) => "Foreground",
@@ -77,7 +72,7 @@ impl Operation {
         })
     }
 
-    fn from_effect(effect: &Effect) -> Option<Operation> {
+    pub fn from_effect(effect: &Effect) -> Option<Operation> {
         Some(match effect {
             Effect::Dequeued {
                 queue,
@@ -93,17 +88,8 @@ impl Operation {
                 item,
                 reference,
                 class,
-                because: reason,
                 ..
-            } => Operation::Classified(Identity::of_reference(reference, item.namespace), *class, *reason),
-            Effect::Decided { decision, .. } => Operation::Decided(decision.clone()),
-            Effect::Forgotten {
-                why: reason @ (QueueReason::AlreadyDeleting | QueueReason::StaleVirtual | QueueReason::Gone),
-                ..
-            } => Operation::Skipped(*reason),
-            Effect::Enqueued {
-                failures: Some(_), ..
-            } => Operation::Requeued,
+            } => Operation::Classified(Identity::of_reference(reference, item.namespace), *class),
             _ => return None,
         })
     }

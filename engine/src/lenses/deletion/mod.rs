@@ -19,7 +19,7 @@ pub(crate) mod status;
 mod summary;
 
 pub use affected::{AffectedObjects, Episode, ObjectRecord, is_visible_write, stored_owner};
-pub use attempts::{Operation, http_method};
+pub use attempts::{Operation, http_method, request_detail};
 pub use disabled_controller::awaited_disabled_controller;
 pub use drains::{UnfinishedDrain, describe_blocker, end_id};
 pub use event::full_name;

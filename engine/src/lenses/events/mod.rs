@@ -10,7 +10,7 @@ pub use crate::lenses::deletion::status::workload_status;
 pub use crate::lenses::deletion::{
     AffectedObjects, Episode, KeySteps, ObjectRecord, Operation, UnfinishedDrain,
     awaited_disabled_controller, describe_blocker, describe_deletion, describe_queue_reason, end_id,
-    finalizers, full_name, http_method, is_drain_step, is_visible_write, stored_owner,
+    finalizers, full_name, http_method, is_drain_step, is_visible_write, request_detail, stored_owner,
 };
 pub use edges::{EdgeState, EdgeStates};
 pub use log::EventLog;

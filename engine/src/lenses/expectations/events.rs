@@ -349,6 +349,7 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
             .is_none()
             .then(|| ActionTitle::of_drain_write(step.world, after).into());
         let step = RecordedStep {
+            lines: &[],
             title: step.title.or(later.as_ref()),
             ..*step
         };

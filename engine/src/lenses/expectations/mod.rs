@@ -10,7 +10,8 @@ mod run_view;
 mod scene;
 
 pub use playback::{
-    caption, conclusion, key_positions, outcome, select_waypoints, timeline_position, wait_caption, waypoints,
+    caption, conclusion, drawn_positions, key_positions, outcome, select_waypoints, timeline_position,
+    wait_caption, waypoints,
 };
 
 pub use comparison::{comparison_steps, have_different_totals, omitted_safeguards, runaway_position};

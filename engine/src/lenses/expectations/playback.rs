@@ -38,6 +38,14 @@ pub fn waypoints(session: &Session<Recording>, from: usize, to: usize) -> Vec<us
     select_waypoints(positions.into_iter(), from, to)
 }
 
+/// The positions of the steps that change the picture of any run.
+pub fn drawn_positions(session: &Session<Recording>) -> impl Iterator<Item = usize> {
+    session.runs().iter().enumerate().flat_map(move |(index, run)| {
+        let steps = run.recorder.drawn_steps.iter();
+        steps.filter_map(move |&step| timeline_position(session, index, step))
+    })
+}
+
 /// Converts a position of the run at `index` to a position on the session's timeline.
 pub fn timeline_position(session: &Session<Recording>, index: usize, run_position: usize) -> Option<usize> {
     session.find(|position| session.run_position(index, position) >= run_position)

@@ -42,6 +42,8 @@ pub struct Recording {
     /// The positions that an animation should pass through, in order: before idle time, and before and after each sync
     /// that creates or deletes Pods.
     pub waypoints: Vec<usize>,
+    /// The positions of the steps that change the picture, in order.
+    pub drawn_steps: Vec<usize>,
     /// Whether the timeline also has the events of the work queue and the kubelet.
     pub has_loop_events: bool,
     pub(super) focus_changes: Vec<FocusChange>,
@@ -242,6 +244,20 @@ impl Recording {
     }
 }
 
+/// Whether an effect changes a Pod, a ReplicaSet, or the cache or the sync of their controller.
+fn is_drawn(effect: &Effect) -> bool {
+    let is_shown = |object: &Object| matches!(object.facts, Facts::Pod(_) | Facts::ReplicaSet(_));
+    match effect {
+        Effect::Written { after, .. } => is_shown(after),
+        Effect::Delivered { informer, object, .. } | Effect::Dropped { informer, object } => {
+            informer.watcher == Watcher::Workloads && is_shown(object)
+        }
+        Effect::Dequeued { queue, .. } => *queue == QueueName::ReplicaSet,
+        Effect::Call(call) => call.by == Actor::ReplicaSetController,
+        _ => false,
+    }
+}
+
 impl Recorder for Recording {
     fn record(
         &mut self,
@@ -254,6 +270,9 @@ impl Recorder for Recording {
         }: &RecordedStep<'_>,
     ) {
         let is_out_of_focus = self.follow(step);
+        if action.is_input() || effects.iter().any(is_drawn) {
+            self.drawn_steps.push(position);
+        }
         if !world.drains().is_empty() {
             let state = UnfinishedDrain::of(world).map(|drain| Lang::ALL.map(|lang| drain.state(lang)));
             if self.drain_states.last().is_none_or(|last| last.1 != state) {
@@ -328,6 +347,7 @@ impl Recorder for Recording {
         self.focus_changes.retain(|change| change.position <= length);
         self.samples.truncate(length + 1);
         self.lost_events.retain(|loss| loss.0 <= length);
+        self.drawn_steps.retain(|&position| position <= length);
         self.waypoints.retain(|&position| position <= length);
         self.drain_states.retain(|state| state.0 <= length);
         self.time = Time::START;

@@ -3,6 +3,7 @@
 //! A [`NodeRecorder`] samples a run into a [`NodeHistory`], which `figure::ZonePicture` draws. A [`NodeReport`] adds
 //! the *key steps* (the steps at which playback stops) and their captions.
 
+mod code_log;
 mod events;
 mod eviction_events;
 pub mod evictions;
@@ -20,6 +21,7 @@ mod steps;
 mod turning_points;
 mod workloads;
 
+pub use code_log::CodeLog;
 pub use events::NodeEvents;
 pub use eviction_events::format_bytes;
 pub use history::{NodeHistory, ZoneSample};

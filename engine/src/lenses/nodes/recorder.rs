@@ -5,7 +5,7 @@ use super::history::{CacheSample, Moment, NodeCounts, TimeSeries, layer};
 use super::mark::custom_taints;
 use super::pod_changes::PodChange;
 use super::pods::PodTracker;
-use super::{Mark, NodeEvents, NodeHistory, NodeStateFlags, Roster, ZoneSample, evicted_pod_node};
+use super::{CodeLog, Mark, NodeEvents, NodeHistory, NodeStateFlags, Roster, ZoneSample, evicted_pod_node};
 use crate::lenses::events::causes::PodCounts;
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Set;
@@ -29,6 +29,7 @@ const MAX_QUEUED_NODES: usize = 12;
 pub struct NodeRecorder {
     pub events: NodeEvents,
     pub history: NodeHistory,
+    pub(super) code: CodeLog,
     pub follows_workloads: bool,
     /// The latest step.
     moment: Moment,
@@ -72,7 +73,12 @@ impl Recorder for NodeRecorder {
         !matches!(action, Action::Nodes(NodeAction::Deliver(_)) | Action::Deliver(_))
     }
 
+    fn needs_lines(&self, action: &Action) -> bool {
+        matches!(action, Action::Nodes(_))
+    }
+
     fn record(&mut self, step: &RecordedStep<'_>) {
+        self.code.record(step);
         let time = step.world.now();
         // Sample the previous moment when the clock moves. The world after this step is valid for that sample, because
         // a step that moves the clock changes nothing else that is sampled.
@@ -131,6 +137,7 @@ impl NodeRecorder {
         let tracks_pods = lease_count > 0 && roster.pod_count <= MAX_PODS;
         NodeRecorder {
             events: NodeEvents::condensed(!tracks_pods),
+            code: CodeLog::default(),
             follows_workloads: true,
             moment: Moment::default(),
             pods: tracks_pods.then(|| PodTracker::new(node_count, 2 * MAX_PODS)),

@@ -3,12 +3,14 @@
 use super::history::{PodHistory, PodSample};
 use super::narration::sentences;
 use super::turning_points::Kind;
-use super::{Mark, NodeHistory, NodeRecorder, NodeStateFlags, NodeStep, steps};
+use super::{CodeLog, Mark, NodeHistory, NodeRecorder, NodeStateFlags, NodeStep, steps};
 use crate::lenses::events::{KeyEvent, join_sentences};
 use crate::run::Run;
 use crate::text::format_countdown;
+use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
+use kubeloupe_core::versions::Switches;
 use kubeloupe_formats::text::Lang;
 use tiny_sort::stable::sort_by_key;
 
@@ -25,6 +27,10 @@ pub struct NodeReport {
     pub key_events: Vec<KeyEvent>,
     /// Whether the run has ended.
     pub is_complete: bool,
+    pub code: CodeLog,
+    /// The names that `code` refers to.
+    pub cluster: Cluster,
+    pub switches: Switches,
     steps: Vec<NodeStep>,
 }
 
@@ -108,6 +114,9 @@ impl NodeReport {
             history,
             key_events,
             is_complete,
+            code: recorder.code.clone(),
+            cluster: world.cluster().clone(),
+            switches: world.config().switches(),
         })
     }
 

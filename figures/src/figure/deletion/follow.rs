@@ -101,6 +101,7 @@ impl DeletionPicture {
             } else {
                 Scope {
                     rank: scope.rank,
+                    folds_replicas_unless: scope.folds_replicas_unless,
                     ..Scope::default()
                 }
             };

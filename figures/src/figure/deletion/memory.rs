@@ -1,9 +1,12 @@
-//! The garbage collector's own graph, which a lesson draws apart from the API server's objects.
+//! The garbage collector's own graph, which is drawn apart from the API server's objects.
 
 use super::model::Model;
 use super::state::{Presence, Row, State};
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_core::sim::{QueueName, World};
+
+/// Deeper dependents share the last row.
+const MAX_ROWS: usize = 4;
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Memory {
@@ -53,4 +56,24 @@ pub(super) fn read(model: &Model, world: &World, state: &mut State) {
             });
         }
     }
+}
+
+/// The indexes of the entities in each row of the graph. A dependent is one row below its first owner.
+pub(super) fn rows(model: &Model) -> Vec<Vec<usize>> {
+    let mut depths: Vec<Option<usize>> = vec![None; model.entities.len()];
+    let mut rows = vec![Vec::new(); MAX_ROWS];
+    for start in 0..depths.len() {
+        let (mut chain, mut next) = (Vec::new(), Some(start));
+        while let Some(entity) = next.filter(|entity| depths[*entity].is_none() && !chain.contains(entity)) {
+            chain.push(entity);
+            next = model.first_owner(entity);
+        }
+        let top = next.and_then(|owner| depths[owner]).map_or(0, |depth| depth + 1);
+        for (depth, entity) in (top..).zip(chain.into_iter().rev()) {
+            depths[entity] = Some(depth);
+            rows[depth.min(MAX_ROWS - 1)].push(entity);
+        }
+    }
+    rows.retain(|row| !row.is_empty());
+    rows
 }

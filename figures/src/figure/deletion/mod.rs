@@ -144,6 +144,9 @@ pub struct Scope<'a> {
     pub target: Option<Name>,
     /// The objects that its deletion affects, each with the object that causes this, if that is known.
     pub effects: &'a [(Name, Option<Name>)],
+    /// If it is given, the whole cluster is drawn without the replicas of a large Deployment that would crowd out the
+    /// Pods that the user has drawn. They appear if one of them has a UID in this list, or when a run affects them.
+    pub folds_replicas_unless: Option<&'a [Name]>,
     /// Orders the objects. The order of the API server's storage can change when a cluster is loaded again.
     pub rank: Option<&'a dyn Fn(Name) -> usize>,
 }
@@ -172,6 +175,7 @@ pub struct DeletionPicture {
     arrangement: Arrangement,
     framing: Framing,
     folds_collector: bool,
+    shows_memory: bool,
     layout: LayoutCache,
 }
 
@@ -219,6 +223,11 @@ impl DeletionPicture {
         std::mem::replace(&mut self.folds_collector, is_folded) != is_folded
     }
 
+    /// Chooses whether the garbage collector's own graph is drawn. Returns whether that has changed.
+    pub fn show_memory(&mut self, is_shown: bool) -> bool {
+        std::mem::replace(&mut self.shows_memory, is_shown) != is_shown
+    }
+
     /// Returns whether the arrangement has changed.
     pub fn arrange(&mut self, arrangement: Arrangement) -> bool {
         std::mem::replace(&mut self.arrangement, arrangement) != self.arrangement
@@ -258,11 +267,11 @@ impl DeletionPicture {
         self.scene(overlays, viewport, lang).draw(&state)
     }
 
-    /// The attempt that leads to `position`, after its first `request_count` requests. `playback` is left at that position.
-    pub fn draw_during_attempt(
+    /// The step that leads to `position`, after its first `effect_count` effects. `playback` is left at that position.
+    pub fn draw_during_step(
         &self,
         playback: &mut dyn Playback,
-        (position, request_count): (usize, usize),
+        (position, effect_count): (usize, usize),
         overlays: &Overlays<'_>,
         viewport: Viewport,
         lang: Lang,
@@ -271,8 +280,14 @@ impl DeletionPicture {
             playback.go_to(position);
             self.read_state(playback.step(), overlays)
         });
-        let state = motion::during_attempt(&self.model, &before, &after, request_count);
-        self.scene(overlays, viewport, lang).draw(&state.unwrap_or(after))
+        let effects = playback.step().effects;
+        let state = motion::during_step(
+            &self.model,
+            &before,
+            &after,
+            &effects[..effect_count.min(effects.len())],
+        );
+        self.scene(overlays, viewport, lang).draw(&state)
     }
 
     /// The items of a queue or of the absent-owner cache, which is given by its name in the picture. Each has its full
@@ -341,13 +356,18 @@ impl DeletionPicture {
         }
         CollectorParts {
             collector_only: overlays.collector_only,
+            has_memory: self.shows_memory && !overlays.collector_only,
             ..CollectorParts::ALL
         }
     }
 
     fn read_state(&self, step: Step<'_>, overlays: &Overlays<'_>) -> State {
         let mut state = State::read(&self.model, step, overlays.collector_only);
-        self.parts(overlays).clear_hidden_parts(&mut state);
+        let parts = self.parts(overlays);
+        parts.clear_hidden_parts(&mut state);
+        if parts.has_memory {
+            memory::read(&self.model, step.world, &mut state);
+        }
         state.hide_predecessors(&self.model);
         state.read_replicas(&self.model, step.world);
         state

@@ -3,19 +3,20 @@
 //! A step changes the queues and the objects simultaneously. The animation splits it into *keyframes*: intermediate
 //! states, each with a transition. The durations in this file are real milliseconds.
 
-use super::activity::{Activity, Attempt, Request};
+use super::activity::{Activity, Attempt, Lane, Request};
 use super::draw::Scene;
 use super::model::Model;
 use super::state::State;
 use crate::picture::{Clip, Transition};
 use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::sim::{Effect, Item, QueueName};
 use kubeloupe_engine::lenses::events::Operation;
 
 /// The time for an item or a request to cross the drawing.
 const TRAVEL_MS: u32 = 700;
 /// The time for an item to move within the garbage collector's panel.
 const MOVE_MS: u32 = 450;
-/// The time for an operation to appear in the worker's box, or for an object to change.
+/// The time for a request to appear in the worker's box, or for an object to change.
 const CHANGE_MS: u32 = 350;
 /// The time for the previous step's requests and highlights to fade out.
 const FADE_OUT_MS: u32 = 180;
@@ -70,36 +71,72 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], time_origin: Time, cl
     }
 }
 
-/// The state after the first `request_count` requests of the attempt that leads from `before` to `after`. `None` if that
-/// step is no attempt.
-pub(super) fn during_attempt(
-    model: &Model,
-    before: &State,
-    after: &State,
-    request_count: usize,
-) -> Option<State> {
-    let attempt = after.activity.attempt.as_ref()?;
-    let is_request = |&index: &usize| matches!(attempt.operations[index].0, Operation::Request { .. });
-    let mut requests = (0..attempt.operations.len()).filter(is_request);
-    let count = requests.nth(request_count).unwrap_or(attempt.operations.len());
+/// The state within the step that leads from `before` to `after`, when only its first `effects` have happened.
+pub(super) fn during_step(model: &Model, before: &State, after: &State, effects: &[Effect]) -> State {
     let mut state = State {
         position: after.position,
         time: after.time,
         ..before.between_steps()
     };
-    show_attempt(model, &mut state, attempt, count);
-    for operation in attempt.operations[..count].chunks(1) {
-        classify_edge(model, &mut state, attempt, &operation[0].0);
-        if let Operation::Request { .. } = operation[0].0 {
-            state.activity.requests = sent_requests(model, after, operation);
-        }
-        if let Operation::Request { code: ..300, .. } = operation[0].0 {
-            for request in &state.activity.requests {
-                state.objects[request.target] = after.objects[request.target].clone();
+    if let Some(attempt) = after
+        .activity
+        .attempt
+        .as_ref()
+        .filter(|attempt| attempt.has_progressed())
+    {
+        let operations = effects.iter().filter_map(Operation::from_effect);
+        let new_count = operations
+            .filter(|operation| !matches!(operation, Operation::Take(..)))
+            .count();
+        let count = (attempt.earlier_operation_count.unwrap_or(0) + new_count).min(attempt.operations.len());
+        show_attempt(model, &mut state, attempt, count);
+        for operation in attempt.operations[..count].chunks(1) {
+            classify_edge(model, &mut state, attempt, &operation[0].0);
+            if let Operation::Request { .. } = operation[0].0 {
+                state.activity.requests = sent_requests(model, after, operation);
             }
         }
+    } else {
+        state.activity = after.activity.clone();
+        if state.activity.graph_change.is_some() {
+            state.queues[0].clone_from(&after.queues[0]);
+        }
     }
-    Some(state)
+    for effect in effects {
+        match effect {
+            Effect::Written { after: object, .. } => {
+                if let Some(entity) = model.entity_index(object.meta.uid) {
+                    state.objects[entity] = after.objects[entity].clone();
+                }
+            }
+            Effect::Enqueued {
+                queue,
+                item: Item::Node { identity, .. } | Item::GraphChange { identity, .. },
+                ..
+            } => {
+                let lane = match queue {
+                    QueueName::AttemptToDelete => Lane::AttemptToDelete,
+                    QueueName::AttemptToOrphan => Lane::AttemptToOrphan,
+                    _ => Lane::GraphChanges,
+                };
+                let item = after.queues[lane as usize]
+                    .iter()
+                    .rfind(|item| item.uid == identity.uid);
+                state.queues[lane as usize].extend(item.cloned());
+            }
+            Effect::CacheAdded { .. } => {
+                let lane = Lane::AbsentOwnerCache as usize;
+                state.queues[lane].clone_from(&after.queues[lane]);
+            }
+            Effect::NodeAdded { .. }
+            | Effect::NodeObserved { .. }
+            | Effect::NodeReidentified { .. }
+            | Effect::NodeUpdated { .. }
+            | Effect::NodeRemoved { .. } => state.memory = after.memory.clone(),
+            _ => {}
+        }
+    }
+    state
 }
 
 /// Moves an attempt's item from its queue into the worker, with its first `count` operations.
@@ -124,7 +161,7 @@ fn sent_requests(model: &Model, step: &State, operations: &[(Operation, String)]
 
 /// If the operation classifies an owner reference, marks its edge. Returns whether it does.
 fn classify_edge(model: &Model, state: &mut State, attempt: &Attempt, operation: &Operation) -> bool {
-    let &Operation::Classified(owner, class, _) = operation else {
+    let &Operation::Classified(owner, class) = operation else {
         return false;
     };
     let ends = (
@@ -281,7 +318,7 @@ impl<'a> KeyframePlan<'a> {
         self.add_keyframe(step.clone(), if has_new_event { TRAVEL_MS } else { MOVE_MS });
     }
 
-    /// The queue item moves into the worker's box, where its requests and decisions appear one by one.
+    /// The queue item moves into the worker's box, where its requests appear one by one.
     fn add_attempt(&mut self, state: &mut State, step: &State, attempt: &Attempt) {
         let (model, shows_queues) = (self.scene.model, self.scene.layout.collector.parts.shows_queues());
         let mut count = attempt.earlier_operation_count.unwrap_or(0);

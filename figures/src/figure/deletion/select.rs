@@ -1,8 +1,10 @@
 //! Chooses the objects to draw.
 
 use super::Scope;
-use super::model::{Model, Preview};
-use kubeloupe_core::controllers::internal::kinds::{API_SERVICE, CLAIM, NAMESPACE, NODE, POD, VOLUME};
+use super::model::{Model, Preview, desired_replicas};
+use kubeloupe_core::controllers::internal::kinds::{
+    API_SERVICE, CLAIM, NAMESPACE, NODE, POD, REPLICA_SET, VOLUME,
+};
 use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};
@@ -10,15 +12,23 @@ use kubeloupe_engine::lenses::events::ObjectRecord;
 use std::sync::Arc;
 use tiny_sort::stable::sort_by_key;
 
+/// See [`Scope::folds_replicas_unless`].
+const MIN_FOLDED_REPLICAS: i64 = 8;
+
 /// The objects of a scope, or `None` if they exceed `limit`. The whole cluster includes `subjects`, even if they are
 /// omitted by default.
 pub(super) fn select(world: &World, scope: Scope<'_>, subjects: &[Name], limit: usize) -> Option<Model> {
     let roots = scope.roots;
     let mut objects: Vec<&Arc<Object>> = if roots.is_empty() {
+        let folded = scope
+            .folds_replicas_unless
+            .map(|chosen| (folded_replicas(world), chosen));
+        let folded = folded.filter(|(uids, chosen)| !chosen.iter().any(|uid| uids.contains(uid)));
+        let folded = folded.map(|folded| folded.0).unwrap_or_default();
         let objects = world
             .api()
             .objects()
-            .filter(|object| !is_omitted_by_default(world, object));
+            .filter(|object| !is_omitted_by_default(world, object) && !folded.contains(&object.meta.uid));
         objects.take(limit + 1).collect()
     } else {
         let index = ObjectIndex::new(world);
@@ -59,6 +69,41 @@ pub(super) fn select(world: &World, scope: Scope<'_>, subjects: &[Name], limit: 
         needed_apis,
     };
     Model::new(world, records, preview, limit)
+}
+
+/// The UIDs of the large ReplicaSets that a controller has created, and of their Pods, if the user has drawn Pods
+/// that these would crowd out.
+fn folded_replicas(world: &World) -> Set<Name> {
+    let cluster = world.cluster();
+    let is_drawn = |kind: Name, object: &Object| {
+        let authorship = cluster.contents.authorship.as_ref();
+        authorship.is_some_and(|user| user.named.contains(&(kind, object.meta.name)))
+    };
+    let of_kind = |kind| {
+        cluster
+            .kind_named(kind)
+            .into_iter()
+            .flat_map(|kind| world.api().of_kind(kind))
+    };
+    if !of_kind(POD).any(|pod| is_drawn(Name::POD, pod)) {
+        return Set::default();
+    }
+    let sets = of_kind(REPLICA_SET).filter(|set| {
+        !is_drawn(cluster.kinds.get(set.kind).kind, set)
+            && desired_replicas(world, set) >= MIN_FOLDED_REPLICAS
+    });
+    let mut uids = Set::from_iter(sets.map(|set| set.meta.uid));
+    for pod in of_kind(POD).filter(|pod| !is_drawn(Name::POD, pod)) {
+        if pod
+            .meta
+            .owner_references
+            .iter()
+            .any(|owner| uids.contains(&owner.uid))
+        {
+            uids.insert(pod.meta.uid);
+        }
+    }
+    uids
 }
 
 /// Whether an object is omitted by default: it is a Node's Lease, a Namespace that is not being deleted, or

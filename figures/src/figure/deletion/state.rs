@@ -119,7 +119,7 @@ pub(super) struct State {
     /// Indexed by [`Lane`](super::activity::Lane).
     pub queues: [Vec<QueueItem>; 4],
     pub activity: Activity,
-    /// Empty unless the garbage collector is drawn as a control loop.
+    /// Empty unless the garbage collector's own graph is drawn.
     pub memory: Memory,
     pub actors: ActorStates,
 }

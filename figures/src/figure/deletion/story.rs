@@ -48,7 +48,7 @@ pub(in crate::figure) fn new_painter(
     // Another view that borrows these boxes for an incident keeps its own events.
     let adds_events = finished_run.options.lens == Lens::Deletion;
     let conceals_causes = finished_run.appearance.conceals_causes;
-    let is_loop = finished_run.appearance.always_shows_collector && !conceals_causes;
+    let has_memory = finished_run.appearance.always_shows_collector && !conceals_causes;
     if adds_events
         && finished_run
             .run
@@ -122,7 +122,7 @@ pub(in crate::figure) fn new_painter(
             containers.update(step.position, step.world, step.action);
             containers.annotate(&model, step.world, lists_containers, &mut state);
         }
-        if is_loop {
+        if has_memory {
             memory::read(&model, step.world, &mut state);
         } else if conceals_causes {
             symptoms::conceal_causes(&model, step.world, &mut state);
@@ -146,12 +146,12 @@ pub(in crate::figure) fn new_painter(
         merge_events(finished_run.events, containers.events);
     }
     let mut parts = used_parts(&states, finished_run.options);
-    parts.is_loop = is_loop;
+    parts.has_memory = has_memory;
     // A challenge can start with an idle collector, which must not appear only after the reader's first move.
-    if is_loop && !parts.shows_queues() {
+    if has_memory && !parts.shows_queues() {
         parts.lanes = [true, true, false, true];
     }
-    if model.rollout.is_some() && !is_loop {
+    if model.rollout.is_some() && !has_memory {
         parts = CollectorParts::default();
     } else if !parts.shows_queues() {
         model.actors = model.actors_of_story(&states);
@@ -441,7 +441,7 @@ impl Painter for StoryPainter {
 
     fn without_parts(&self, hidden: &[String]) -> Option<Rc<dyn Painter>> {
         let hides = |part: &str| hidden.iter().any(|entry| entry == part);
-        let mut parts = Some(self.parts).filter(|parts| parts.is_loop)?;
+        let mut parts = Some(self.parts).filter(|parts| parts.has_memory)?;
         if hides("controller") {
             parts = CollectorParts::default();
         } else if ["attemptToDelete", "attemptToOrphan", "worker"]

@@ -1,6 +1,7 @@
 //! Draws each budget as a row of its Pods with a gate. The Pods that must stay ready stand before the gate, which is
 //! open while a ready Pod stands beyond it.
 
+use super::ZoneControl;
 use super::gate::draw_gate;
 use super::scene::Scene;
 use crate::picture::symbols::{BAD, BOLD_WIDTH_FACTOR, DrawPod, GOOD, draw_bar};
@@ -83,18 +84,16 @@ impl BudgetRows {
             group.text(scene.text_line(&text, 12.0, area.height - 3.0, Ink::Heading));
         }
         for (row, (key, _)) in self.budgets.iter().enumerate().take(MAX_ROWS) {
-            if let Some(budget) = scene
-                .evictions
-                .budgets
-                .iter()
-                .find(|budget| budget.status.key == *key)
-            {
-                self.draw_row(scene, drawing, row, budget);
+            let mut budgets = scene.evictions.budgets.iter();
+            if let Some(index) = budgets.position(|budget| budget.status.key == *key) {
+                self.draw_row(scene, drawing, row, index);
             }
         }
     }
 
-    fn draw_row(&self, scene: &Scene<'_>, drawing: &mut Drawing, row: usize, budget: &BudgetSample) {
+    /// `index` is that of the budget in the scene's sample.
+    fn draw_row(&self, scene: &Scene<'_>, drawing: &mut Drawing, row: usize, index: usize) {
+        let budget = &scene.evictions.budgets[index];
         let (lang, size, status, width) =
             (scene.lang, scene.layout.font_size, budget.status, self.area.width);
         let (top, right) = (self.area.y + row as f64 * (self.row_height + GAP), width - 10.0);
@@ -129,6 +128,9 @@ impl BudgetRows {
                 refusal.as_ref().unwrap_or(&allowed)
             ),
         );
+        if scene.layout.is_interactive {
+            group.make_button(ZoneControl::Budget(index).id());
+        }
         let stroke = Stroke::new(if refused.is_some() { BAD.0 } else { Ink::Border }, 1.2);
         group.rect(
             Rect::new(0.0, 0.0, width, self.row_height),

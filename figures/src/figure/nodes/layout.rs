@@ -202,7 +202,7 @@ impl Layout {
             12.0
         };
         let (margin, gap, min_width) = match (is_interactive, viewport.is_narrow()) {
-            (true, false) => (20.0, 16.0, 290.0),
+            (true, false) => (20.0, 16.0, 250.0),
             (true, true) => (12.0, 8.0, 290.0),
             (false, _) => (1.0, 8.0, if viewport.height.is_some() { 260.0 } else { 200.0 }),
         };

@@ -1,11 +1,13 @@
 //! Draws a zone's taint queue, its rate limiter and the reason for its rate. The limiter is a gate at the head of the
 //! queue. It opens as the next token approaches, and each token lets one node pass.
 
+use super::ZoneControl;
 use super::gate::draw_gate;
 use super::layout::Density;
 use super::scene::Scene;
 use crate::picture::symbols::{
-    BAD, BOLD_WIDTH_FACTOR, GOOD, WARNING, darken, draw_actor, draw_circle, draw_well,
+    BAD, BOLD_WIDTH_FACTOR, GOOD, WARNING, darken, draw_actor, draw_circle, draw_menu_button, draw_well,
+    menu_button_width,
 };
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
 use kubeloupe_core::controllers::node_lifecycle::{Limiter, ZoneState};
@@ -117,10 +119,29 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     );
     draw_gate_and_token(scene, drawing, zone, &limiter);
 
+    // The button of the controller's menu ends the row of the rate, or the row above the queue.
+    let button_width = if layout.is_interactive {
+        menu_button_width("", layout.font_size) - 2.0
+    } else {
+        0.0
+    };
+    let cause = rate_cause(scene, &sample, rate);
     let title = if rate > 0.0 {
         describe_rate(lang, rate)
     } else {
-        tr!(lang, node_rate_stopped).to_owned()
+        let room = if geometry.has_rate_beside_gate {
+            0.0
+        } else {
+            width + 4.0 - button_width
+        };
+        let explained = tr!(lang, node_rate_stopped_because, cause = cause);
+        let fits =
+            !layout.is_spacious() && text_width(&explained, layout.font_size * BOLD_WIDTH_FACTOR) <= room;
+        if fits {
+            explained
+        } else {
+            tr!(lang, node_rate_stopped).to_owned()
+        }
     };
     let (size, at) = match layout.density {
         _ if geometry.has_rate_beside_gate => (
@@ -141,8 +162,13 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         .group(format!("rate:{zone}"), at.x, at.y)
         .describe("", &title);
     group.text(Line::new(&title, 0.0, 0.0, Ink::Text).size(size).bold());
+    let reason = tr!(
+        lang,
+        node_rate_reason,
+        cause = cause,
+        percent = scene.history.threshold_percent()
+    );
     if layout.is_spacious() {
-        let reason = explain_rate(scene, &sample, rate);
         group.describe(
             "",
             tr!(lang, nodes_name_with_detail, name = title, detail = reason),
@@ -159,10 +185,24 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let mut rate_room = if geometry.has_rate_beside_gate {
         0.0
     } else {
-        width + 12.0 - text_width(&title, size * BOLD_WIDTH_FACTOR)
+        width
+            + if layout.is_interactive {
+                -4.0 - button_width
+            } else {
+                12.0
+            }
+            - text_width(&title, size * BOLD_WIDTH_FACTOR)
     };
     let fits = |text: &str, room: f64| text_width(text, layout.font_size) <= room;
-    let (texts, mut title_room) = (describe_queue(scene, &queue), 0.0);
+    let (mut texts, mut title_room) = (describe_queue(scene, &queue), 0.0);
+    let (mut top_width, mut bottom_width) = (width, width - button_width);
+    if geometry.has_rate_beside_gate {
+        (top_width, bottom_width) = (bottom_width, width);
+        // The room beside the gate is too small for the reason.
+        if rate <= 0.0 {
+            texts[0] = reason;
+        }
+    }
     let group = drawing
         .group(format!("queue:{zone}"), queue_rect.x, queue_rect.y)
         .describe("", &texts[0]);
@@ -181,31 +221,47 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     } else if layout.density != Density::Tight {
         let text = texts
             .iter()
-            .find(|text| fits(text, width + 8.0))
+            .find(|text| fits(text, top_width + 8.0))
             .unwrap_or(&texts[2]);
         group.text(scene.text_line(text, 0.0, -8.0, Ink::Heading));
-        title_room = width - text_width(text, layout.font_size) - 4.0;
+        title_room = top_width - text_width(text, layout.font_size) - 4.0;
     } else if queue.queue_length == 0 {
         group.text(scene.text_line(&texts[2], 8.0, 16.5, Ink::Kind));
     } else if let Some(text) = texts.iter().find(|text| fits(text, rate_room - 12.0)) {
         group.text(
             scene
-                .text_line(text, width, at.y - queue_rect.y, Ink::Heading)
+                .text_line(text, bottom_width, at.y - queue_rect.y, Ink::Heading)
                 .right(),
         );
         rate_room = 0.0;
     }
     let count = scene.zone_sample(zone, scene.frame.pods_step).evicted_count;
     let text = tr!(lang, node_zone_evicted, count = count);
-    let places = [(rate_room, at.y), (title_room, queue_rect.y - 8.0)];
-    if let Some((_, y)) = places
+    let places = [
+        (rate_room, bottom_width, at.y),
+        (title_room, top_width, queue_rect.y - 8.0),
+    ];
+    if let Some((_, right, y)) = places
         .into_iter()
-        .find(|&(room, _)| count > 0 && fits(&text, room))
+        .find(|&(room, ..)| count > 0 && fits(&text, room))
     {
-        let group = drawing.group(format!("evicted:{zone}"), queue_rect.x + width, y);
+        let group = drawing.group(format!("evicted:{zone}"), queue_rect.x + right, y);
         group
             .describe("", &text)
             .text(scene.text_line(&text, 0.0, 0.0, Ink::Deleted).right());
+    }
+    if layout.is_interactive {
+        let y = match layout.density {
+            _ if geometry.has_rate_beside_gate => queue_rect.y - 10.0,
+            Density::Spacious => at.y - 6.0,
+            _ => origin.y - layout.unused_heights[zone] + panel.bottom() - 12.5,
+        };
+        let x = queue_rect.x + width + 4.0 - button_width;
+        let group = drawing.group(format!("limiter:{zone}:menu"), x, y);
+        group
+            .make_button(ZoneControl::Controller(zone).id())
+            .describe("", tr!(lang, node_controller));
+        draw_menu_button(group, "", layout.font_size);
     }
     darken(&mut drawing.groups[first..]);
 }
@@ -287,13 +343,13 @@ fn draw_gate_and_token(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, li
     );
 }
 
-/// A sentence that explains the zone's eviction rate (ZN-3, ZN-4, ZN-7, ZN-8, RQ-6).
-fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32) -> String {
+/// The id of the reason for the zone's eviction rate (ZN-3, ZN-4, ZN-7, ZN-8, RQ-6).
+fn rate_cause(scene: &Scene<'_>, sample: &ZoneSample, rate: f32) -> &'static str {
     let (flags, counts) = (scene.history.controller_flags, sample.counts);
     let is_large = counts.counted_for_health as i64 > i64::from(flags.large_cluster_size_threshold);
     let is_below_threshold =
         (counts.unhealthy as f32) < flags.unhealthy_zone_threshold.get() * counts.counted_for_health as f32;
-    let cause = match sample.state {
+    match sample.state {
         Some(ZoneState::FullDisruption)
             if scene.history.is_every_zone_down(scene.frame.zones_and_cache_step) =>
         {
@@ -307,11 +363,5 @@ fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32) -> String {
         _ if is_below_threshold => "below",
         _ if counts.unhealthy < 3 => "few",
         _ => "pending",
-    };
-    tr!(
-        scene.lang,
-        node_rate_reason,
-        cause = cause,
-        percent = scene.history.threshold_percent()
-    )
+    }
 }

@@ -21,8 +21,10 @@ use super::painter::{FinishedRun, Painter};
 use super::pins::{PinnedField, room_for};
 use super::{Appearance, FigureError, Viewport};
 use crate::picture::{Clip, Drawing};
-use kubeloupe_core::object::Time;
+use kubeloupe_core::object::{Duration, Facts, Time};
+use kubeloupe_core::sim::{Effect, NodeEffect};
 use kubeloupe_engine::Recorder;
+use kubeloupe_engine::lenses::code::TracedLine;
 use kubeloupe_engine::lenses::events::{KeyEvent, join_sentences};
 use kubeloupe_engine::lenses::nodes::evictions::EvictionSample;
 use kubeloupe_engine::lenses::nodes::history::Moment;
@@ -49,6 +51,10 @@ pub enum ZoneControl {
     Zone(usize),
     FailZone(usize),
     RecoverZone(usize),
+    /// The node lifecycle controller, on the panel of this zone.
+    Controller(usize),
+    /// The row of the budget with this index in the sample of the shown time.
+    Budget(usize),
 }
 
 impl ZoneControl {
@@ -59,13 +65,22 @@ impl ZoneControl {
             ZoneControl::Zone(index) => ("zone", index),
             ZoneControl::FailZone(index) => ("fail", index),
             ZoneControl::RecoverZone(index) => ("recover", index),
+            ZoneControl::Controller(index) => ("controller", index),
+            ZoneControl::Budget(index) => ("budget", index),
         };
         format!("{name}:{index}")
     }
 
     pub fn parse(id: &str) -> Option<Self> {
         let index = id.split_once(':')?.1.parse().ok()?;
-        let controls = [Self::Node, Self::Zone, Self::FailZone, Self::RecoverZone];
+        let controls = [
+            Self::Node,
+            Self::Zone,
+            Self::FailZone,
+            Self::RecoverZone,
+            Self::Controller,
+            Self::Budget,
+        ];
         controls
             .map(|control| control(index))
             .into_iter()
@@ -121,6 +136,37 @@ impl<'a> ZonePicture<'a> {
     /// The state after all steps up to `time`.
     pub fn draw(&self, time: Time) -> Drawing {
         self.draw_frame(Frame::at(self.history.moment_at(time)))
+    }
+
+    /// The state when the controller has reached a line of the code that it runs at `time`. The controller checks its
+    /// nodes in parallel, so they change together.
+    pub fn draw_at_line(&self, time: Time, line: &TracedLine) -> Drawing {
+        let moment = self.history.moment_at(time);
+        let before = self.history.moment_at(time + Duration(-1));
+        let mut frame = Frame {
+            moment,
+            ..Frame::at(before)
+        };
+        for effect in line.passed().iter().flat_map(|visit| &visit.effects) {
+            let steps = match effect {
+                Effect::Written { after, .. } if matches!(after.facts, Facts::Pod(_)) => {
+                    vec![&mut frame.pods_step]
+                }
+                Effect::Written { .. } => vec![&mut frame.nodes_step, &mut frame.limiter_step],
+                Effect::Nodes { effect, .. } => match effect {
+                    NodeEffect::Queued { .. } | NodeEffect::Unqueued { .. } | NodeEffect::Token { .. } => {
+                        vec![&mut frame.queues_step, &mut frame.limiter_step]
+                    }
+                    NodeEffect::ZoneChanged { .. } | NodeEffect::Skipped { .. } => {
+                        vec![&mut frame.zones_and_cache_step]
+                    }
+                    _ => continue,
+                },
+                _ => continue,
+            };
+            steps.into_iter().for_each(|step| *step = moment.position);
+        }
+        self.draw_frame(frame)
     }
 
     /// The animation from one time to a later one. `position` converts a time to a position on the caller's timeline.

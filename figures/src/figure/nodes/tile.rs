@@ -104,12 +104,8 @@ fn draw_blocker_name(
     let text = tr!(scene.lang, eviction_blocker, form = "named", name = name);
     let pill = scene.pill(&text, (Ink::OnAccent, WARNING.0));
     let x = (tile.origin.x + 3.0).min(drawing.width - scene.layout.margin - pill.width());
-    let y = tile.origin.y
-        + if layout.detail == Detail::Small {
-            -10.0
-        } else {
-            layout.size.height - 7.0
-        };
+    // Above the first row, the label would cover the zone's button.
+    let y = tile.origin.y + layout.size.height + if layout.size.height < 60.0 { 4.0 } else { -7.0 };
     pill.draw_from(
         drawing.group(format!("blocker:{node}"), x, y).describe("", &text),
         0.0,

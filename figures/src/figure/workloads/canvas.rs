@@ -1,8 +1,10 @@
 //! Drawing helpers for the picture of the ReplicaSet controller's expectations, which shows one run or compares two.
 
 use super::layout::Layout;
-use crate::picture::symbols::{Glyph, centred_line, draw_actor_title, draw_arrow, draw_arrowhead};
-use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect, Stroke, text_width};
+use crate::picture::symbols::{
+    Glyph, centred_line, draw_actor_title, draw_arrow, draw_menu_button, menu_button_width,
+};
+use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect};
 use kubeloupe_core::object::Duration;
 use kubeloupe_engine::lenses::expectations::Scene;
 use kubeloupe_formats::text::Lang;
@@ -44,31 +46,21 @@ impl Canvas<'_> {
 
     /// The width that [`Self::draw_title`] takes.
     pub(super) fn title_width(&self, text: &str) -> f64 {
-        (1.12 * text_width(text, self.layout.font_size)).round() + if self.interactive { 36.0 } else { 4.0 }
+        menu_button_width(text, self.layout.font_size) - if self.interactive { 0.0 } else { 32.0 }
     }
 
     /// Draws a panel's title, centred on `y`. In an interactive picture, it is the button that opens the panel's
     /// menu.
     pub(super) fn draw_title(&mut self, id: &str, text: &str, x: f64, y: f64) {
-        let (size, width, interactive) = (self.layout.font_size, self.title_width(text), self.interactive);
+        let (size, interactive) = (self.layout.font_size, self.interactive);
         let group = self.add_control(&format!("title:{id}"), Some(id), x, y);
         if interactive {
-            let outline = Stroke::new(Ink::Border, 1.0);
-            group.describe("", text);
-            group.rect(
-                Rect::new(0.0, -14.0, width, 28.0),
-                8.0,
-                Some(Ink::Panel),
-                Some(outline),
-            );
-            draw_arrowhead(group, Point::new(width - 14.0, 3.0), (0.0, 0.6), Ink::Heading);
-        }
-        if id == "controller" && !interactive {
+            draw_menu_button(group.describe("", text), text, size);
+        } else if id == "controller" {
             draw_actor_title(group, Glyph::GEAR, text, Point::default(), size);
-            return;
+        } else {
+            group.text(centred_line(text, 2.0, 0.0, size, Ink::Text).bold());
         }
-        let indent = if interactive { 10.0 } else { 2.0 };
-        group.text(centred_line(text, indent, 0.0, size, Ink::Text).bold());
     }
 
     /// Draws a horizontal or vertical arrow.

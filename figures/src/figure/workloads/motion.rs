@@ -3,9 +3,11 @@
 //! *keyframe* of the clip, and two runs that are compared play each keyframe together.
 
 use super::ExpectationsPicture;
-use crate::picture::{Clip, Transition};
+use crate::picture::{Clip, Drawing, Transition};
 use kubeloupe_core::controllers::workloads::{ControlleeExpectations, ExpectationsCheck};
 use kubeloupe_core::object::Duration;
+use kubeloupe_core::sim::Effect;
+use kubeloupe_engine::lenses::code::TracedLine;
 use kubeloupe_engine::lenses::expectations::{Batch, Decision, Requests, Scene};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,6 +26,39 @@ struct AnimationBuilder<'a> {
 }
 
 impl ExpectationsPicture {
+    /// The scenes `after` a step, in which the first run has only reached a line of that step. `before` is its scene
+    /// before the step.
+    pub fn draw_at_line(&self, before: &Scene, after: &[Scene], line: &TracedLine) -> Drawing {
+        let mut scenes = after.to_vec();
+        let passed = &line.trace.visits[..=line.index];
+        let count = |id: &str| passed.iter().filter(|visit| visit.line.id == id).count();
+        if count("sync-status") == 0 && line.index + 1 < line.trace.visits.len() {
+            let (scene, target) = (&mut scenes[0], &after[0]);
+            *scene = Scene {
+                time: target.time,
+                ..before.clone()
+            };
+            if count("manage-expect-add") + count("manage-expect-del") > 0 {
+                show_decision(scene, target);
+            }
+            let is_answered = line
+                .visit()
+                .effects
+                .iter()
+                .any(|effect| matches!(effect, Effect::Call(_)));
+            let last_batch =
+                is_answered && ["manage-create", "manage-delete"].contains(&line.visit().line.id);
+            for batch_index in
+                0..count("manage-failed") + count("manage-undeleted").min(1) + usize::from(last_batch)
+            {
+                send_requests(scene, target, batch_index);
+                apply_responses(scene, target, batch_index);
+                send_watch_events(scene, target);
+            }
+        }
+        self.draw(&scenes)
+    }
+
     /// Appends the animation from the scenes `start` through `waypoints`. Each waypoint has a simulation step and one
     /// scene for each run.
     pub fn animate(&self, clip: &mut Clip, start: &[Scene], waypoints: &[(usize, Vec<Scene>)]) {

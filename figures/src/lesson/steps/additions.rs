@@ -1,4 +1,4 @@
-//! Reads a step's `timeline`, `pin` and `pictureOf`, and applies them once all scenes are known.
+//! Reads a step's `timeline`, `pin`, `code` and `pictureOf`, and applies them once all scenes are known.
 
 use super::Scene;
 use crate::figure::{
@@ -10,6 +10,7 @@ use crate::lesson::cursor::Cursor;
 use crate::lesson::error::{check_length, one_of_error, suggestion};
 use crate::lesson::format::{LaneSpec, StepSpec, TimelineSpec, parse_at};
 use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_engine::lenses::Lens;
 use serde_json::{Value, json};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -19,6 +20,7 @@ use std::rc::Rc;
 pub(in crate::lesson) struct Additions {
     pub(super) timeline: Option<Rc<TimelinePlan>>,
     pins: Vec<Pin>,
+    shows_code: bool,
     /// The index in the main line of the step whose picture is shown instead.
     picture_of: Option<usize>,
 }
@@ -148,7 +150,7 @@ impl Additions {
 
     /// Whether the step draws only the view's own picture.
     pub(in crate::lesson) fn is_empty(&self) -> bool {
-        self.timeline.is_none() && self.pins.is_empty()
+        self.timeline.is_none() && self.pins.is_empty() && !self.shows_code
     }
 
     /// `timeline` is that of the previous step.
@@ -171,10 +173,13 @@ impl Additions {
             }));
         }
         check_length(&format!("{field}.pin"), pins.len(), 0..=MAX_PINNED_FIELDS)?;
-        let draws_itself =
-            spec.timeline.is_some() || spec.slider.is_some() || spec.question.is_some() || !pins.is_empty();
+        let draws_itself = spec.timeline.is_some()
+            || spec.slider.is_some()
+            || spec.question.is_some()
+            || spec.shows_code
+            || !pins.is_empty();
         if spec.picture_of.is_some() && draws_itself {
-            return Err(one_of_error(field, "pictureOf, ask, pin, slider, timeline"));
+            return Err(one_of_error(field, "pictureOf, ask, code, pin, slider, timeline"));
         }
         let timeline = match &spec.timeline {
             Some(value) => TimelinePlan::read(format!("{field}.timeline"), value)?,
@@ -183,6 +188,7 @@ impl Additions {
         Ok(Additions {
             timeline,
             pins,
+            shows_code: spec.shows_code,
             picture_of: spec.picture_of.map(|number| number.get() - 1),
         })
     }
@@ -201,7 +207,7 @@ impl Additions {
         field: &str,
         cursor: &mut Cursor,
     ) -> Result<Vec<usize>, LessonError> {
-        if self.timeline.is_none() && self.pins.is_empty() {
+        if self.is_empty() {
             return Ok(Vec::new());
         }
         let plain = cursor.layout_story.as_ref().unwrap_or(&cursor.story);
@@ -221,6 +227,13 @@ impl Additions {
             story.show_timeline(plan.timeline(plain, cursor.event().time)?, &mut fields);
         }
         story.pin(fields);
+        if self.shows_code && story.lens() == Lens::Hash {
+            return Err(LessonError::new(format!("{field}.code"), |lang| {
+                tr!(lang, code_in_hash_view).to_owned()
+            }));
+        } else if self.shows_code {
+            story.show_code(cursor.event().position);
+        }
         cursor.drawn_story = Some(story.into());
         Ok(found)
     }

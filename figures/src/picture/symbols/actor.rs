@@ -1,6 +1,6 @@
 //! The dark panel of whatever acts, such as a controller or kubectl, and the light one of the API server.
 
-use super::{BOLD_WIDTH_FACTOR, Glyph, centred_line};
+use super::{BOLD_WIDTH_FACTOR, Glyph, centred_line, draw_arrowhead};
 use crate::picture::{Group, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
 
 /// Draws an actor's panel. Everything else in the group gets the colours for a dark background.
@@ -37,6 +37,31 @@ pub fn draw_actor_title(pen: &mut dyn Pen, glyph: Glyph, title: &str, start: Poi
     );
     pen.text(centred_line(title, x, start.y, size, Ink::Text).bold());
     x + text_width(title, size * BOLD_WIDTH_FACTOR)
+}
+
+/// The width of a button that [`draw_menu_button`] draws.
+pub(crate) fn menu_button_width(title: &str, size: f64) -> f64 {
+    (1.12 * text_width(title, size)).round() + if title.is_empty() { 46.0 } else { 36.0 }
+}
+
+/// Draws the button that opens a panel's menu. The group's origin is the middle of its left edge. Without a title, it
+/// is lower, and has a controller's gear.
+pub(crate) fn draw_menu_button(group: &mut Group, title: &str, size: f64) {
+    let width = menu_button_width(title, size);
+    let height = if title.is_empty() { 24.0 } else { 28.0 };
+    let outline = Stroke::new(Ink::Border, 1.0);
+    group.rect(
+        Rect::new(0.0, -height / 2.0, width, height),
+        8.0,
+        Some(Ink::Panel),
+        Some(outline),
+    );
+    draw_arrowhead(group, Point::new(width - 14.0, 3.0), (0.0, 0.6), Ink::Heading);
+    if title.is_empty() {
+        Glyph::GEAR.draw(group, Point::new(15.0, 0.0), size + 1.0, Ink::Text);
+    } else {
+        group.text(centred_line(title, 10.0, 0.0, size, Ink::Text).bold());
+    }
 }
 
 /// Draws the panel of something that stores objects.

@@ -13,6 +13,7 @@ mod shapes;
 mod sheet;
 
 pub use actor::{Check, Mark, darken, draw_actor, draw_actor_title, draw_server, draw_well};
+pub(crate) use actor::{draw_menu_button, menu_button_width};
 pub use glyph::Glyph;
 pub use object::{BoxMetrics, ObjectSymbol, StateLabel, draw_finalizer};
 pub(crate) use object::{finalizer_width, fit_kind, reference_stroke, relation_stroke};

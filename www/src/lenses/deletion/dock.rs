@@ -51,6 +51,9 @@ pub fn DeletionDock(props: &Props) -> Html {
     let caption = match frame.filter(|frame| frame.position > 0) {
         None if can_wait => tr!(lang, hint_containers).into(),
         None => hint(lang, props, cluster.source.as_deref(), &forecast).into(),
+        Some(frame) if let Some(line) = &playback.line => {
+            html! { <span class="caption-text"><Terms {lang} text={line.caption(&frame.cluster, lang)} /></span> }
+        }
         Some(frame) => {
             let mut narration = match playback.request_count {
                 Some(count) => narrate_request(frame, count, lang),

@@ -8,17 +8,18 @@ use super::panel::{ClusterSummary, DeletionPanel, Notices, Outcome, Page};
 use super::presenter::{Content, Inputs, Presenter};
 use super::save_status::SaveStatus;
 use crate::cluster::ObjectId;
-use crate::components::FramingNote;
+use crate::components::{ControllerMenu, FramingNote};
 use crate::hooks::use_main_tag;
 use crate::lenses::LensProps;
 use crate::lenses::deletion::state::{
     DeletionStores, use_deletion, use_drawing, use_forecast, use_playback, use_positions, use_selection,
 };
 use crate::store::{use_cluster, use_panel, use_shell, use_store};
-use crate::ui::{Activation, PanelState, PanelTab, Stage, StepCommand, use_playhead};
+use crate::ui::{Activation, MenuItem, PanelState, PanelTab, Stage, StepCommand, use_playhead};
 use kubeloupe_core::object::Time;
+use kubeloupe_engine::document::Operation;
 use kubeloupe_figures::figure::{Framing, Viewport};
-use kubeloupe_figures::picture::Point;
+use kubeloupe_figures::picture::{Point, Rect};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -50,6 +51,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
     });
     let (presenter, update) = (use_mut_ref(Presenter::default), use_force_update());
 
+    let (shows_memory, collector_menu) = (use_state_eq(|| false), use_state_eq(|| None::<Rect>));
     let positions = use_positions();
     let outcomes = forecast
         .outcomes()
@@ -72,7 +74,8 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
                 selected,
                 outcomes: outcomes.clone(),
                 frame: frame.clone(),
-                request_count: playback.request_count,
+                shows_memory: *shows_memory,
+                effect_count: playback.effect_count(),
                 viewport: *viewport,
                 lang,
             };
@@ -105,10 +108,15 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
 
     let (source, requests, open) = (cluster.source.clone(), page.clone(), on_open.clone());
     let (shared, redraw) = (presenter.clone(), update.clone());
+    let open_menu = collector_menu.setter();
     let on_activate = editor.callback(move |editor, Activation { control, anchor }| {
         let Some(source) = &source else { return };
         if let Some(queue) = control.strip_prefix("queue:") {
             open.emit(Page::Queue(queue.to_owned()));
+        } else if control == "controller" {
+            editor.close();
+            editor.stores.playback.command(StepCommand::Play(false));
+            open_menu.set(Some(anchor));
         } else if control == "collector" {
             shared.borrow_mut().show_idle_queues();
             redraw.force_update();
@@ -187,6 +195,18 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
         .played_file()
         .filter(|_| picture.content != Content::Canvas);
     let hidden_parts = framed.and_then(|file| Some(describe_framing(file.framing.as_deref()?, lang)));
+    let menu = collector_menu.map(|anchor| {
+        let (close, is_shown, show) = (collector_menu.setter(), *shows_memory, shows_memory.setter());
+        let on_restart = editor.callback(|editor, action| editor.stores.playback.perform(Operation::Requests(vec![action])));
+        html! {
+            <ControllerMenu label={tr!(lang, controller_collector)} {anchor} {on_restart} on_close={move |()| close.set(None)}>
+                <MenuItem
+                    label={tr!(lang, controller_show_graph)} detail={html! { {tr!(lang, controller_show_graph_help)} }} checked={Some(is_shown)} is_checkbox=true
+                    disabled={picture.content != Content::Objects} on_select={move |()| show.set(!is_shown)}
+                />
+            </ControllerMenu>
+        }
+    });
     let choosing = matches!(editor.popup(), Some(Popup::ChooseOwner(_)));
     html! {
         <@{main} ref={root} class={classes!("workspace", "deletion-lens", choosing.then_some("choosing"))} data-main="" data-content={picture.content.name()} data-played={frame.as_ref().is_some_and(|frame| frame.is_end()).then_some("")} data-started={(position > 0).then_some("")} {hidden} {ondblclick}>
@@ -223,6 +243,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
                     },
                     _ => Html::default(),
                 }}
+                {menu}
                 <Popups editor={editor.clone()} on_details={on_open.reform(|()| Page::Details)} />
             </Stage>
             <DeletionPanel state={panel} on_change={on_panel} request={(*page).clone()} {on_open} {on_show} {queue_items} form={form(&editor)} on_close_form={editor.callback(|editor, ()| editor.close())} />

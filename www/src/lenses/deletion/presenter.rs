@@ -52,8 +52,10 @@ pub struct Inputs {
     pub selected: Option<ObjectId>,
     pub outcomes: Option<Rc<Outcomes>>,
     pub frame: Option<Rc<Frame>>,
-    /// See [`PlaybackState::request_count`](super::state::PlaybackState::request_count).
-    pub request_count: Option<usize>,
+    /// Whether the collector's own graph is drawn.
+    pub shows_memory: bool,
+    /// See [`PlaybackState::effect_count`](super::state::PlaybackState::effect_count).
+    pub effect_count: Option<usize>,
     pub viewport: Option<Viewport>,
     pub lang: Lang,
 }
@@ -104,7 +106,7 @@ pub struct Presenter {
     /// What the clip was drawn for.
     layout: Option<(Viewport, Lang, Content)>,
     position: usize,
-    request_count: Option<usize>,
+    effect_count: Option<usize>,
     revision: u64,
     /// The next clip, while the run cannot be read yet.
     pending: Option<Motion>,
@@ -192,13 +194,14 @@ impl Presenter {
         let new_framing = self.painter.set_framing(inputs.framing.clone());
         let new_collector = self
             .uses_collector(stores, inputs)
-            .is_some_and(|is_used| self.painter.fold_collector(!is_used));
+            .is_some_and(|is_used| self.painter.fold_collector(!is_used))
+            | self.painter.show_memory(inputs.shows_memory);
         let new_objects =
             new_source || new_framing || run_ended || new_effects || scope_before != self.picture.scope;
         self.update_content(stores, inputs, new_objects);
         let new_scope = scope_before != self.picture.scope;
         let new_moment =
-            std::mem::replace(&mut self.request_count, inputs.request_count) != inputs.request_count;
+            std::mem::replace(&mut self.effect_count, inputs.effect_count) != inputs.effect_count;
         // Each preview of a large cluster has other objects, so only the whole cluster keeps positions.
         let new_arrangement = self.painter.arrange(Arrangement {
             positions: self
@@ -280,6 +283,7 @@ impl Presenter {
         let catalog = &inputs.source.catalog;
         let has_dependents = |&id: &ObjectId| !catalog.get(id).dependents.is_empty();
         if self.shows_idle_queues
+            || inputs.shows_memory
             || stores.playback.state().shows_all_steps()
             || !stores.playback.state().has_acted && inputs.targets.iter().any(has_dependents)
         {
@@ -317,6 +321,9 @@ impl Presenter {
         if self.painter.is_narrowed() && self.focus.pinned.len() != pinned_count {
             self.pending = Some(Motion::Jump(Transition::CHANGE));
         }
+        // An object that was chosen from a list can be one of the folded replicas.
+        let unfolds = self.focus.whole_cluster && self.focus.pinned.len() > pinned_count;
+        self.picture.scope += u64::from(unfolds);
         self.insists_on_whole &= self.focus.whole_cluster;
         self.picture.roots = self.focus.roots(catalog);
         let root_uids = self.picture.roots.iter().map(uid).collect();
@@ -366,6 +373,7 @@ impl Presenter {
             roots: &self.root_uids,
             target: self.focus.target(),
             effects: &self.effects,
+            folds_replicas_unless: Some(&self.focus.pinned),
             rank: Some(&rank),
         };
         self.picture.content = match self.picture.content {
@@ -404,6 +412,7 @@ impl Presenter {
                 roots: &self.root_uids,
                 target: self.focus.target(),
                 effects: &self.effects,
+                folds_replicas_unless: Some(&self.focus.pinned),
                 rank: Some(&rank),
             };
             let kept = (!self.insists_on_whole).then_some(&self.focus.pinned[..]);
@@ -438,7 +447,7 @@ impl Presenter {
             );
             clip
         };
-        if let Some((count, frame)) = inputs.request_count.zip(inputs.frame.as_ref()) {
+        if let Some((count, frame)) = inputs.effect_count.zip(inputs.frame.as_ref()) {
             return stores.playback.with_run(|run| {
                 let mut clip = match motion {
                     Motion::From(from) if from + 1 < position => {
@@ -448,9 +457,9 @@ impl Presenter {
                     }
                     _ => Clip::default(),
                 };
-                let drawing =
-                    self.painter
-                        .draw_during_attempt(run, (position, count), &marks, viewport, lang);
+                let drawing = self
+                    .painter
+                    .draw_during_step(run, (position, count), &marks, viewport, lang);
                 clip.push(drawing, Transition::CHANGE, position, frame.time);
                 clip
             });

@@ -9,7 +9,7 @@ use super::state::{ComparedScenario, Comparison, MAX_STEPS, Motion, creates_work
 use super::steps::{operation_rows, step_rows};
 use super::store::{ExpectationsState, use_expectations};
 use super::sync_log::sync_log;
-use crate::components::{ActionNotes, EmptyLens, UndoButtons};
+use crate::components::{ActionNotes, CodeTab, EmptyLens, UndoButtons};
 use crate::hooks::use_main_tag;
 use crate::lenses::deletion::SaveStatus;
 use crate::lenses::{Dock, LensProps, describe_other_kinds, use_timeline};
@@ -21,6 +21,7 @@ use crate::ui::{
     use_job, use_lang, use_playhead,
 };
 use kubeloupe_core::sim::client::Unsimulated;
+use kubeloupe_engine::lenses::code::CodeView;
 use kubeloupe_engine::lenses::expectations::{
     caption, comparison_steps, conclusion, key_positions, omitted_safeguards, outcome, wait_caption,
 };
@@ -148,6 +149,24 @@ fn Runs(
         },
     );
 
+    let shows_code = panel.shown_tab() == Some(PanelTab::Code);
+    let store = state.clone();
+    use_effect_with(shows_code, move |_| {
+        if store.comparison.borrow().motion.line.is_some() {
+            store.update(ExpectationsState::leave_line);
+        }
+    });
+    let line = state
+        .comparison
+        .borrow()
+        .motion
+        .line
+        .as_ref()
+        .map(|(line, _)| line.index);
+    let code = use_memo((progress, line, lang, shows_code), |_| {
+        shows_code.then(|| code_view(&mut state.comparison.borrow_mut(), line, lang))
+    });
+
     let comparison = state.comparison.borrow();
     let (session, time) = (&comparison.session, comparison.time());
     let (position, length, complete) = (session.position(), session.length(), comparison.is_complete());
@@ -170,7 +189,12 @@ fn Runs(
     };
     let clip = use_clip(&comparison.motion, *viewport, lang);
     let (suggestion, next_suggests) = (comparison.suggestion.as_ref(), state.next_suggests());
+    // Nothing has happened in a cluster that is only waiting for the suggested action.
+    let is_at_rest = comparison.is_new && next_suggests;
     let (run, caption) = match suggestion.filter(|_| next_suggests) {
+        _ if let Some((line, _)) = &comparison.motion.line => {
+            (0, line.caption(session.primary().world().cluster(), lang))
+        }
         Some(suggestion) => (0, suggestion.describe("next", lang)),
         None => caption_text(&comparison, lang),
     };
@@ -212,6 +236,12 @@ fn Runs(
     let (setter, motion) = (viewport.setter(), comparison.motion.clone());
     let selected = Vec::from_iter(menu.as_ref().map(|menu| menu.control.clone()));
     let content = match (panel.shown_tab(), &*charts) {
+        (Some(PanelTab::Steps), _) if is_at_rest => {
+            html! { <p class="hint">{tr!(lang, expectations_steps_empty)}</p> }
+        }
+        (Some(PanelTab::Code), _) if let Some((view, waiting)) = Option::clone(&code) => {
+            html! { <CodeTab {view} {waiting} on_move={state.callback(ExpectationsState::move_line)} /> }
+        }
         (Some(PanelTab::Steps), _) => {
             let on_seek = on_command.reform(|target: StepTarget| StepCommand::Seek(target.position as usize));
             html! { <StepList steps={listed.0.clone()} operations={listed.1.clone()} shown={StepTarget::at(position as u64)} {on_seek} /> }
@@ -233,12 +263,18 @@ fn Runs(
         }
         _ => Html::default(),
     };
+    let timeline = Timeline {
+        position: if is_at_rest { 0 } else { position },
+        length: if is_at_rest { 0 } else { length },
+        complete,
+        time: time.max(comparison.moment.time),
+    };
     html! {
         <@{main} data-main="" class="workspace expectations-lens" {hidden} lang={lang.tag()} data-scenario={name}>
             <div class="toolbar">
                 <UndoButtons {hidden} />
                 <SaveStatus />
-                <p class="outcome spoiler">{(complete && !(comparison.is_new && next_suggests)).then(|| outcome_text(&comparison, lang))}</p>
+                <p class="outcome spoiler">{(complete && !is_at_rest).then(|| outcome_text(&comparison, lang))}</p>
                 {offer}
             </div>
             <div class="notices">
@@ -255,7 +291,7 @@ fn Runs(
             </Stage>
             <SidePanel state={panel} on_change={on_panel}>{content}</SidePanel>
             <Dock
-                lens={Lens::Expectations} timeline={Some(Timeline { position, length, complete, time: time.max(comparison.moment.time) })} on_move={state.callback(ExpectationsState::go)} can_start={next_suggests}
+                lens={Lens::Expectations} timeline={Some(timeline)} on_move={state.callback(ExpectationsState::go)} can_start={next_suggests}
                 {clip} {playhead} marks={(*marks).clone()} describe_wait={move |time| Some(wait_caption(motion.scenes_at(time), time, lang))}
                 caption={html! { <p><Terms {lang} text={caption} /></p> }}
             >
@@ -263,6 +299,23 @@ fn Runs(
             </Dock>
         </@>
     }
+}
+
+/// The listing at a line of the shown step, and what the controller waits for if it runs none.
+fn code_view(comparison: &mut Comparison, line: Option<usize>, lang: Lang) -> (CodeView, Option<String>) {
+    let trace = (!comparison.is_new).then(|| comparison.shown_trace()).flatten();
+    let world = comparison.session.primary().world();
+    let Some(trace) = trace else {
+        let reason = wait_caption(&comparison.scenes()[..1], comparison.time(), lang);
+        let view = CodeView::idle(
+            Lens::Expectations,
+            world.cluster(),
+            world.config().switches(),
+            lang,
+        );
+        return (view, Some(tr!(lang, code_replica_sets_idle, reason = reason)));
+    };
+    (trace.view(line, world.cluster(), lang), None)
 }
 
 /// Plays each motion once. A new size or language only redraws its end.
@@ -284,7 +337,10 @@ fn use_clip(motion: &Rc<Motion>, viewport: Option<Viewport>, lang: Lang) -> Opti
         Some((_, same, _)) if *same == picture => match &motion.start {
             Some(start) => picture.animate(&mut clip, start, &motion.waypoints),
             None => clip.push(
-                picture.draw(scenes),
+                match &motion.line {
+                    Some((line, before)) => picture.draw_at_line(before, scenes, line),
+                    None => picture.draw(scenes),
+                },
                 Transition::Change(120),
                 *position,
                 scenes[0].time,

@@ -3,6 +3,7 @@
 
 use super::state::{Comparison, MenuAction, WatchedKind};
 use super::store::ExpectationsState;
+use crate::components::ControllerMenu;
 use crate::store::Store;
 use crate::ui::{Activation, Menu, MenuItem, command_line};
 use kubeloupe_core::object::Duration;
@@ -55,6 +56,10 @@ pub fn control_menu(
             "pod" => items.pod(index)?,
             _ => items.watch(),
         };
+        if kind == "controller" {
+            let on_restart = items.perform.reform(|_| MenuAction::Restart);
+            return Some(html! { <ControllerMenu {label} anchor={activation.anchor} {on_restart} {on_close}>{for items.list}</ControllerMenu> });
+        }
         Some(html! { <Menu key={activation.control.clone()} {label} anchor={activation.anchor} {on_close}>{for items.list}</Menu> })
     });
     menu.unwrap_or_default()
@@ -110,11 +115,6 @@ impl Items<'_> {
             MenuAction::Wait,
             tr!(lang, expectations_wait),
             tr!(lang, expectations_wait_help),
-        );
-        self.action(
-            MenuAction::Restart,
-            tr!(lang, expectations_restart),
-            tr!(lang, expectations_restart_help),
         );
         tr!(lang, expectations_controller).into()
     }

@@ -30,10 +30,13 @@ pub fn settings(state: &Store<ExpectationsState>, lang: Lang) -> Html {
         <div class="ex-settings">
             {checkbox(tr!(lang, expectations_compare), tr!(lang, expectations_compare_help), !options.single, configure(|options, on| options.single = !on))}
             {checkbox(tr!(lang, expectations_all_steps), tr!(lang, expectations_all_steps_help), state.all_steps, state.callback(|state, on| state.all_steps = on))}
-            {checkbox(tr!(lang, expectations_by_request), tr!(lang, expectations_by_request_help), config.steps_by_request, configure(|options, on| options.step_by_request = Some(on)))}
             if consistency.is_on_in(config.minor) {
                 {checkbox(tr!(lang, expectations_consistency), tr!(lang, expectations_consistency_help), config.switches().has(consistency), configure(|options, on| options.consistency = Some(on)))}
             }
+            <details class="rare-settings">
+                <summary>{tr!(lang, schedule_title)}</summary>
+                {checkbox(tr!(lang, expectations_by_request), tr!(lang, expectations_by_request_help), config.steps_by_request, configure(|options, on| options.step_by_request = Some(on)))}
+            </details>
             {upcoming(comparison, &state.callback(ExpectationsState::perform), lang)}
         </div>
     }

@@ -8,7 +8,8 @@ use crate::ui::{Move, use_job};
 use kubeloupe_core::sim::HistoryError;
 use kubeloupe_engine::document::{Editor, RunMoment};
 use kubeloupe_engine::kubectl::internal::Reply;
-use kubeloupe_engine::lenses::expectations::key_positions;
+use kubeloupe_engine::lenses::code::LineMove;
+use kubeloupe_engine::lenses::expectations::{drawn_positions, key_positions};
 use kubeloupe_formats::text::Lang;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -167,19 +168,43 @@ impl ExpectationsState {
             return self.follow_suggestion();
         }
         self.navigate(|comparison| {
-            let (position, keys) = (comparison.session.position(), || {
-                key_positions(&comparison.session)
-            });
+            let position = comparison.session.position();
+            let mut stops = key_positions(&comparison.session);
+            if self.all_steps {
+                stops.extend(drawn_positions(&comparison.session));
+            }
+            let is_unfinished = comparison
+                .motion
+                .line
+                .as_ref()
+                .is_some_and(|(line, _)| line.is_before_result());
             let target = match to {
                 Move::To(position) => position,
                 Move::End => usize::MAX,
-                Move::Back if self.all_steps => position.saturating_sub(1),
-                Move::Next if self.all_steps => position + 1,
-                Move::Back => keys().range(..position).next_back().map_or(0, |key| *key),
-                Move::Next => keys().range(position + 1..).next().map_or(usize::MAX, |key| *key),
+                Move::Back => stops.range(..position).next_back().map_or(0, |stop| *stop),
+                Move::Next => {
+                    let first = position + usize::from(!is_unfinished);
+                    stops.range(first..).next().map_or(usize::MAX, |stop| *stop)
+                }
             };
             comparison.seek(target, to == Move::Next)
         });
+    }
+
+    /// Moves to another line of the code. Beyond the last or the first one, it acts like Next or Back.
+    pub fn move_line(&mut self, to: LineMove) {
+        self.stores.lenses.timeline.pause(Lens::Expectations);
+        if self.navigate(|comparison| comparison.move_line(to)) == Some(false) {
+            self.go(if to == LineMove::Back {
+                Move::Back
+            } else {
+                Move::Next
+            });
+        }
+    }
+
+    pub fn leave_line(&mut self) {
+        self.navigate(Comparison::leave_line);
     }
 
     /// Passes a change of the shown moment on to the document.

@@ -69,6 +69,7 @@ pub fn FaultMenu(props: &Props) -> Html {
         ZoneControl::Zone(zone) | ZoneControl::FailZone(zone) | ZoneControl::RecoverZone(zone) => {
             FaultTarget::Zone(zone)
         }
+        ZoneControl::Controller(_) | ZoneControl::Budget(_) => return Html::default(),
     };
     let name = text::target(lang, &history.roster, target);
     let members = state.nodes_of(target).unwrap_or_default();

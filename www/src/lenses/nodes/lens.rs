@@ -50,9 +50,16 @@ fn Zones(&Props { hidden, ref open }: &Props) -> Html {
         store.update(Vec::clear);
         select.set(None);
     });
+    let store = state.clone();
+    use_effect_with(panel.shown_tab(), move |_| {
+        if store.line.is_some() {
+            store.update(|state| state.line = None);
+        }
+    });
     let content = match panel.shown_tab() {
         None => Html::default(),
         Some(PanelTab::Steps) => panel::steps(lang, &props),
+        Some(PanelTab::Code) => panel::code(lang, &props),
         Some(PanelTab::Object) => {
             row_details(lang, &props).unwrap_or_else(|| panel::object(lang, state, *selected))
         }

@@ -1,6 +1,7 @@
 //! The Nodes lens. It simulates a scenario to its end, and shows any moment of the engine's record of it.
 
 mod acting;
+mod budget_menu;
 mod build;
 mod charts;
 mod count_form;

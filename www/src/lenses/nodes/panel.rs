@@ -1,12 +1,14 @@
-//! The Steps, Object and Outcome tabs of the panel.
+//! The Steps, Code, Object and Outcome tabs of the panel.
 
 use super::charts::ZoneCharts;
 use super::state::NodesState;
 use super::{StateProps, text};
-use crate::components::ArticleLink;
+use crate::components::{ArticleLink, CodeTab};
 use crate::lenses::deletion::DrainForecast;
+use crate::state::Lens;
 use crate::ui::{OperationRow, StepList, StepRow, StepTarget};
 use kubeloupe_core::object::Time;
+use kubeloupe_engine::lenses::code::CodeView;
 use kubeloupe_engine::lenses::nodes::{NodeHistory, NodeReport};
 use kubeloupe_engine::text::{format_duration, format_time};
 use kubeloupe_formats::text::Lang;
@@ -81,6 +83,28 @@ pub fn steps(lang: Lang, StateProps { state }: &StateProps) -> Html {
     }));
     let on_seek = state.callback(|state, target: StepTarget| state.jump_to(Time(target.position as i64 - 1)));
     html! { <StepList {steps} {shown} {operations} {on_seek} /> }
+}
+
+/// The code that the node lifecycle controller runs at the shown time.
+pub fn code(lang: Lang, StateProps { state }: &StateProps) -> Html {
+    let Some(report) = state.report(state.options().side) else {
+        return Html::default();
+    };
+    let (view, waiting) = match state.shown_code() {
+        Some((_, trace)) => {
+            let index = state.shown_line().map(|(_, line)| line.index);
+            (trace.view(index, &report.cluster, lang), None)
+        }
+        None => (
+            CodeView::idle(Lens::Nodes, &report.cluster, report.switches, lang),
+            Some(tr!(
+                lang,
+                code_nodes_idle,
+                reason = report.wait_caption(state.cursor(), lang)
+            )),
+        ),
+    };
+    html! { <CodeTab {view} {waiting} on_move={state.callback(NodesState::move_line)} /> }
 }
 
 /// The selected node, or else the size of the cluster and what was assumed about it.

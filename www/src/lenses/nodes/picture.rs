@@ -1,4 +1,5 @@
 use super::acting::acting_groups;
+use super::budget_menu::BudgetMenu;
 use super::count_form::{Count, CountForm};
 use super::fault_menu::FaultMenu;
 use super::prompt::NodesPrompt;
@@ -6,13 +7,15 @@ use super::state::{FaultKind, FaultTarget, NodesState, Report};
 use super::table::ZoneTableView;
 use super::workload_menu::{Manifest, ManifestEditor, WorkloadMenu};
 use super::{StateProps, text};
-use crate::components::{Command, EmptyLens, FramingNote};
+use crate::components::{Command, ControllerMenu, EmptyLens, FramingNote};
 use crate::lenses::{Dock, use_playing};
 use crate::state::{EditableStart, Lens, Start};
 use crate::store::use_shell;
 use crate::ui::{Activation, Move, PanelTab, Stage, Timeline, use_lang, use_playhead};
 use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::internal::LineValue;
 use kubeloupe_engine::document::ChangeName;
+use kubeloupe_engine::lenses::code::TracedLine;
 use kubeloupe_engine::lenses::nodes::PodFate;
 use kubeloupe_figures::figure::{Viewport, ZoneControl, ZonePicture};
 use kubeloupe_figures::picture::{Clip, Rect, Transition};
@@ -40,6 +43,8 @@ pub struct Props {
 struct Shown {
     report: Report,
     time: Time,
+    /// The line of code at which the user has stopped, with its exact time.
+    line: Option<(Time, TracedLine)>,
     viewport: Viewport,
     lang: Lang,
     has_limiter: bool,
@@ -66,6 +71,7 @@ pub fn Picture(props: &Props) -> Html {
     let shown = report.zip(*viewport).map(|(report, viewport)| Shown {
         report,
         time,
+        line: state.shown_line().map(|(time, line)| (time, line.clone())),
         viewport,
         lang,
         has_limiter,
@@ -170,7 +176,10 @@ pub fn Picture(props: &Props) -> Html {
         .as_ref()
         .filter(|report| time <= report.history.end() || report.is_complete);
     let caption = caption
-        .map(|report| text::caption(lang, state, report))
+        .map(|report| match state.shown_line() {
+            Some((_, line)) => line.caption(&report.cluster, lang),
+            None => text::caption(lang, state, report),
+        })
         .unwrap_or_default();
     let selected = match lane
         .as_ref()
@@ -180,7 +189,7 @@ pub fn Picture(props: &Props) -> Html {
         None if let Some(((_, row), report)) = state.selected_row().zip(report.as_ref()) => {
             report.history.pod_controls(&row.object)
         }
-        None => Vec::from_iter(open.clone().map(|menu| menu.1)),
+        None => Vec::from_iter(open.clone().map(|menu| menu.1).or_else(|| control_of_line(state))),
     };
     let (store, on_tab) = (state.clone(), props.on_tab.clone());
     let on_select_row = Callback::from(move |workload| {
@@ -196,6 +205,7 @@ pub fn Picture(props: &Props) -> Html {
             && state.suggestion().is_some();
         state.go(if has_played { Move::End } else { to })
     });
+    let opened_control = open.as_ref().map(|menu| (ZoneControl::parse(&menu.1), menu.2));
     let acting = report.as_ref().map(|report| acting_groups(report, time));
     html! {
         <>
@@ -221,6 +231,10 @@ pub fn Picture(props: &Props) -> Html {
             if let Some(((_, control, anchor), workload)) = open.clone().zip((*lane).clone()) {
                     <WorkloadMenu key={control} nodes={props.nodes.clone()} {workload} {anchor} {on_close} on_edit={on_edit.reform(Some)}
                         on_count={on_count.reform(move |count| Some((generation, count, anchor)))} />
+                } else if let Some((Some(ZoneControl::Controller(_)), anchor)) = opened_control {
+                    <ControllerMenu label={tr!(lang, controller_nodes)} {anchor} {on_close} on_restart={state.callback(|state, action| state.add_requests(vec![action]))} />
+                } else if let Some((Some(ZoneControl::Budget(index)), anchor)) = opened_control {
+                    <BudgetMenu key={index} nodes={props.nodes.clone()} {index} {anchor} {on_close} on_count={on_count.reform(move |count| Some((generation, count, anchor)))} />
                 } else if let Some(((control, pod), id, anchor)) = open.map(|(_, id, anchor)| (menu_subject(state, &id, lang), id, anchor)) {
                 <FaultMenu key={id} nodes={props.nodes.clone()} {control} {pod} {anchor} {on_drain} {on_close} on_details={props.on_tab.reform(|()| PanelTab::Object)} on_count={on_count.reform(move |count| Some((generation, count, anchor)))} />
             }
@@ -244,6 +258,17 @@ pub fn Picture(props: &Props) -> Html {
         </Dock>
         </>
     }
+}
+
+/// The node or zone that the shown line of code is about.
+fn control_of_line(state: &NodesState) -> Option<String> {
+    let roster = &state.report(state.options().side)?.history.roster;
+    let control = match *state.shown_line()?.1.subject() {
+        LineValue::Name(node) => ZoneControl::Node(roster.node_index(node)?),
+        LineValue::Zone(key) => ZoneControl::Zone(roster.zones.iter().position(|zone| zone.key == key)?),
+        _ => return None,
+    };
+    Some(control.id())
 }
 
 /// Saves the kinds that decide where Pods can run.
@@ -310,7 +335,10 @@ fn clip(state: &NodesState, shown: &Shown, previous: Option<Shown>) -> (Rc<Clip>
         Some(_) => {
             let mut clip = Clip::default();
             clip.push(
-                picture.draw(time),
+                match &shown.line {
+                    Some((time, line)) => picture.draw_at_line(*time, line),
+                    None => picture.draw(time),
+                },
                 Transition::Change(120),
                 state.position_of(time),
                 time,

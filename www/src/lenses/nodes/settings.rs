@@ -36,7 +36,15 @@ pub fn SettingsForm(props: &StateProps) -> Html {
         <div class="flag-settings">
             <h3>{tr!(lang, nodes_faults)}</h3>
             {action_list(lang, props)}
-            <FaultForm ..props.clone() />
+            <details class="rare-settings">
+                <summary>{tr!(lang, nodes_rare_faults)}</summary>
+                <FaultForm ..props.clone() />
+                <label class="check">
+                    <input type="checkbox" checked={taints_first} onchange={state.callback(move |state, _| state.set_settings("taint", NodeSettings { taint_during_pass: !taints_first, ..settings }))} />
+                    {tr!(lang, nodes_taint_during_pass)}
+                </label>
+                <p class="note">{tr!(lang, nodes_taint_during_pass_about)}</p>
+            </details>
 
             <h3>
                 {"kube-controller-manager"}
@@ -49,11 +57,6 @@ pub fn SettingsForm(props: &StateProps) -> Html {
                 <code>{"NodeControllerLeaseCircuitBreaker"}</code>
             </label>
             <p class="note">{tr!(lang, nodes_breaker_about)}</p>
-            <label class="check">
-                <input type="checkbox" checked={taints_first} onchange={state.callback(move |state, _| state.set_settings("taint", NodeSettings { taint_during_pass: !taints_first, ..settings }))} />
-                {tr!(lang, nodes_taint_during_pass)}
-            </label>
-            <p class="note">{tr!(lang, nodes_taint_during_pass_about)}</p>
             <label class="check">
                 <input type="checkbox" checked={compares} onchange={state.callback(move |state, _| state.compare(!compares))} />
                 {tr!(lang, nodes_compare)}

@@ -83,7 +83,12 @@ impl Start {
 
     /// A sample that was written by hand. The others are dumps.
     pub fn of_sample(sample: Sample, minor: u32) -> Option<Self> {
-        let mut list: Value = serde_json::from_str(sample.json.filter(|_| sample == Sample::BASIC)?).ok()?;
+        let mut list: Value = serde_json::from_str(
+            sample
+                .json
+                .filter(|_| [Sample::WEB_APP, Sample::BASIC].contains(&sample))?,
+        )
+        .ok()?;
         // The Deployment controller completes a ReplicaSet that is drawn.
         for set in list["items"]
             .as_array_mut()?
@@ -101,7 +106,7 @@ impl Start {
         Some(Start::of_applied_file(file))
     }
 
-    /// The default sample, with its Pods on a Node that does not exist.
+    /// The sample `basic`, with its Pods on a Node that does not exist.
     #[cfg(test)]
     pub fn sample_without_nodes() -> Self {
         let start = Start::of_sample(Sample::BASIC, DEFAULT_MINOR).unwrap();

@@ -254,7 +254,8 @@ impl ReplicaSetController {
             SyncAction::EnqueuesAfter(delay) => {
                 self.syncs.queue.add_after(key, *delay, now);
             }
-            SyncAction::Gate(_)
+            SyncAction::Runs(_)
+            | SyncAction::Gate(_)
             | SyncAction::Reports(_)
             | SyncAction::Counts { .. }
             | SyncAction::StartsBatch { .. }
@@ -277,6 +278,7 @@ impl ReplicaSetController {
             set: None,
             // The result of the expectations check.
             verdict: crate::model::ExpectationsCheck::NothingExpected,
+            expected: None,
             pods: Vec::new(),
             related: None,
         };
@@ -293,6 +295,7 @@ impl ReplicaSetController {
         input.set = Some(replica_set.clone());
         if self.config.expectations {
             input.verdict = self.expectations.counters().verdict(key, now);
+            input.expected = self.expectations.counters().get(key).copied();
         }
         if self.lists_pods_while_terminating || !replica_set.meta.is_deleting() {
             input.pods = self.pods_of(cluster, cache, replica_set);

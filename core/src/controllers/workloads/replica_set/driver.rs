@@ -124,6 +124,7 @@ fn report_action(
 ) {
     use WorkloadEffectKind as EffectKind;
     let (kind, rule) = match action {
+        SyncAction::Runs(line) => return cx.effects.push_line(|| line),
         // The result of the expectations check, which decides whether the sync may create or delete pods.
         SyncAction::Gate(verdict) => (
             EffectKind::Gate {

@@ -5,7 +5,7 @@ use super::sync::{SyncAction, SyncInput};
 use crate::controllers::workloads::{
     RankedPod, Ranking, SLOW_START_INITIAL_BATCH, SlowStart, Stop, SyncContext, controller_reference, sort,
 };
-use crate::model::{Create, DeleteOptions, PodEvent, PodKey, Request, Target, Verb};
+use crate::model::{Create, DeleteOptions, LineValue, PodEvent, PodKey, Request, Target, Verb};
 use crate::object::{ApiError, Facts, List, Name, Object, ObjectMeta, Reason, ReplicaSetFacts, SyncError};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
@@ -23,9 +23,13 @@ pub(super) fn manage_replicas(
     let surplus = i64::try_from(active_pods.len()).unwrap_or(i64::MAX) - i64::from(facts.spec.replicas);
     let count = surplus.unsigned_abs().min(u64::from(config.burst));
     let count = u32::try_from(count).unwrap_or(config.burst);
-    if surplus < 0 {
+    cx.line("manage", LineValue::Count(active_pods.len() as i64));
+    cx.line("manage-replicas", LineValue::Count(facts.spec.replicas.into()));
+    if cx.test("manage-few", surplus < 0) {
+        cx.line("manage-missing", LineValue::Count(count.into()));
         create_pods(cx, config, replica_set, facts, count)
-    } else if surplus > 0 {
+    } else if cx.test("manage-many", surplus > 0) {
+        cx.line("manage-surplus", LineValue::Count(count.into()));
         delete_pods(cx, config, input, replica_set, active_pods, count)
     } else {
         Ok(())
@@ -41,6 +45,7 @@ fn create_pods(
     facts: &ReplicaSetFacts,
     count: u32,
 ) -> Result<(), Stop> {
+    cx.line("manage-expect-add", LineValue::None);
     cx.emit(SyncAction::ExpectsCreations(count));
     let mut slow_start = SlowStart::new(count, SLOW_START_INITIAL_BATCH);
     let mut first_error = None;
@@ -48,13 +53,16 @@ fn create_pods(
     while slow_start.batch() > 0 {
         let size = slow_start.batch();
         batch_number += 1;
+        cx.line("manage-batch", LineValue::Count(size.into()));
         cx.emit(SyncAction::StartsBatch {
             number: batch_number,
             size,
         });
+        cx.line("manage-create", LineValue::Requests);
         if facts.spec.template.labels.is_empty() {
             // A template without labels fails the batch without sending a request or recording an Event (RS-19a).
             first_error.get_or_insert(SyncError::NoTemplateLabels);
+            cx.test("manage-failed", true);
             slow_start.batch_done(size);
             continue;
         }
@@ -97,11 +105,13 @@ fn create_pods(
                 }
             }
         }
+        cx.test("manage-failed", failures > 0);
         slow_start.batch_done(failures);
     }
     let skipped = count - slow_start.successes();
     if skipped > 0 {
         // Lower the expectations by the creations that failed or were never sent.
+        cx.line("manage-skipped", LineValue::Count(skipped.into()));
         cx.emit(SyncAction::Skips(skipped));
     }
     first_error.map_or(Ok(()), |error| Err(error.into()))
@@ -154,9 +164,13 @@ fn delete_pods(
         namespace: pod.meta.namespace,
         name: pod.meta.name,
     };
+    let names = to_delete.iter().map(|pod| LineValue::Name(pod.meta.name));
+    cx.line("manage-choose", LineValue::List(names.collect()));
+    cx.line("manage-expect-del", LineValue::None);
     cx.emit(SyncAction::ExpectsDeletions(
         to_delete.iter().map(|pod| pod_key(pod)).collect(),
     ));
+    cx.line("manage-delete", LineValue::Requests);
     let responses = cx.call_all(|cluster| {
         let api_version = cluster.kinds.get(config.pods).preferred_api_version();
         let request = |pod: &Arc<Object>| Request {
@@ -177,6 +191,7 @@ fn delete_pods(
             cx.emit(SyncAction::Records(PodEvent::Deleted(pod.meta.name)));
             continue;
         };
+        cx.line("manage-undeleted", LineValue::Name(pod.meta.name));
         cx.emit(SyncAction::DeletionFailed(pod_key(pod)));
         if error.is(Reason::NotFound) {
             continue;

@@ -5,7 +5,7 @@ use crate::Map;
 use crate::controllers::workloads::{
     Claimer, Stop, SyncContext, controller_of, controller_reference, is_active, is_terminating, split_key,
 };
-use crate::model::{ExpectationsCheck, PodEvent, PodKey};
+use crate::model::{ControlleeExpectations, ExpectationsCheck, Line, LineValue, PodEvent, PodKey};
 use crate::object::{
     Duration, Facts, KindId, LabelSelector, Name, Object, ReplicaSetFacts, Stale, SyncError,
 };
@@ -23,6 +23,8 @@ pub(crate) struct SyncInput {
     pub set: Option<Arc<Object>>,
     /// The result of the expectations check, which happens before the pods are listed (RS-11 step 4).
     pub verdict: ExpectationsCheck,
+    /// The expectations that were checked.
+    pub expected: Option<ControlleeExpectations>,
     /// The ReplicaSet's pods and the orphaned pods in its namespace.
     pub pods: Vec<Arc<Object>>,
     /// The number of active pods per node, counting the pods of every ReplicaSet that has the same controller as this
@@ -33,6 +35,8 @@ pub(crate) struct SyncInput {
 /// A side effect of a sync other than an API request. The controller applies these in order.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SyncAction {
+    /// Reports a line of the listing.
+    Runs(Line),
     /// Reports the result of the expectations check (RS-11 step 4).
     Gate(ExpectationsCheck),
     /// Logs an error without failing the sync.
@@ -79,11 +83,27 @@ pub enum SyncAction {
     Ends(Option<SyncError>),
 }
 
+impl SyncContext<'_, SyncAction> {
+    pub(super) fn line(&mut self, id: &'static str, value: LineValue) {
+        self.emit(SyncAction::Runs(Line::new(id, value)));
+    }
+
+    /// Reports a test, and returns its answer.
+    pub(super) fn test(&mut self, id: &'static str, answer: bool) -> bool {
+        self.emit(SyncAction::Runs(Line::test(id, answer, LineValue::None)));
+        answer
+    }
+}
+
 /// `syncReplicaSet` (RS-11). Emits [`SyncAction::Ends`] last, unless it is waiting for responses.
 pub(super) fn sync(cx: &mut SyncContext<'_, SyncAction>, config: &ReplicaSetConfig, input: &SyncInput) {
+    cx.line("sync", LineValue::Name(input.key));
     let error = match try_sync(cx, config, input) {
         Ok(()) => None,
-        Err(Stop::Failed(error)) => Some(error),
+        Err(Stop::Failed(error)) => {
+            cx.line("sync-retry", LineValue::None);
+            Some(error)
+        }
         Err(Stop::Pending) => return,
     };
     cx.emit(SyncAction::Ends(error));
@@ -97,13 +117,17 @@ fn try_sync(
     if split_key(cx.cluster, input.key).is_none() {
         return Err(SyncError::KeyFormat(input.key).into());
     }
+    cx.test("sync-stale", input.stale.is_some());
     if let Some(stale) = input.stale {
         return Err(SyncError::Stale(stale).into());
     }
+    cx.test("sync-gone", input.set.is_none());
     let Some(replica_set) = &input.set else {
+        cx.line("sync-forget", LineValue::None);
         cx.emit(SyncAction::Forgets);
         return Ok(());
     };
+    report_expectations(cx, config, input);
     cx.emit(SyncAction::Gate(input.verdict));
     let Some(facts) = replica_set_facts(replica_set) else {
         return Ok(());
@@ -123,7 +147,9 @@ fn try_sync(
         return Ok(());
     }
     let selector = facts.spec.selector.as_deref();
+    cx.line("sync-claim", LineValue::Requests);
     let active_pods = claim_pods(cx, config, replica_set, selector, &input.pods)?;
+    cx.line("sync-pods", LineValue::Count(active_pods.len() as i64));
     let terminating_count = config.terminating_replicas.then(|| {
         let is_selected = |pod: &Object| selector.is_some_and(|selector| selector.matches(&pod.meta.labels));
         let is_owned =
@@ -137,13 +163,17 @@ fn try_sync(
         terminating: u32::try_from(terminating_count.unwrap_or(0)).unwrap_or(u32::MAX),
     });
     let mut manage_result = Ok(());
-    if input.verdict.is_satisfied() && !replica_set.meta.is_deleting() {
+    if cx.test("sync-satisfied", input.verdict.is_satisfied())
+        && cx.test("sync-alive", !replica_set.meta.is_deleting())
+    {
+        cx.line("sync-manage", LineValue::None);
         manage_result = match manage_replicas(cx, config, input, replica_set, facts, &active_pods) {
             Err(Stop::Pending) => return Err(Stop::Pending),
             Err(Stop::Failed(error)) => Err(error),
             Ok(()) => Ok(()),
         };
     }
+    cx.line("sync-status", LineValue::Requests);
     let now = cx.now();
     let updated_replica_set = update_status(
         cx,
@@ -176,6 +206,22 @@ fn try_sync(
         }
     }
     Ok(())
+}
+
+/// Reports the lines of `SatisfiedExpectations` that led to the input's verdict (EX-7).
+fn report_expectations(cx: &mut SyncContext<'_, SyncAction>, config: &ReplicaSetConfig, input: &SyncInput) {
+    let value = match input.expected {
+        _ if !config.expectations => return cx.line("sync-expected", LineValue::Word("ignored")),
+        Some(ControlleeExpectations { add, del, .. }) => LineValue::Outstanding { add, del },
+        None => LineValue::Word("none"),
+    };
+    cx.line("sync-expected", value);
+    if !cx.test("sync-unset", input.verdict == ExpectationsCheck::NothingExpected)
+        && !cx.test("sync-fulfilled", input.verdict == ExpectationsCheck::Fulfilled)
+        && !cx.test("sync-expired", input.verdict == ExpectationsCheck::Expired)
+    {
+        cx.line("sync-waiting", LineValue::None);
+    }
 }
 
 /// `claimPods` (RS-11 step 7). Only active pods are claimed (CR-8).

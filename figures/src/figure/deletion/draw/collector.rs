@@ -6,9 +6,9 @@ use crate::figure::deletion::activity::{Lane, QueueItem};
 use crate::figure::deletion::layout::LaneLayout;
 use crate::figure::deletion::state::{Countdown, State};
 use crate::picture::symbols::{
-    BOLD_WIDTH_FACTOR, Glyph, WATCH_EVENT, darken, draw_actor, draw_actor_title, draw_well,
+    BOLD_WIDTH_FACTOR, Glyph, WATCH_EVENT, darken, draw_actor, draw_actor_title, draw_menu_button, draw_well,
 };
-use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit_phrase, text_width, wrap};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit_phrase, text_width};
 use kubeloupe_core::controllers::garbage_collector::GraphChangeKind;
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_engine::text::format_duration;
@@ -20,6 +20,8 @@ const MAX_DESCRIBED_ITEMS: usize = 12;
 const IN_PROGRESS_ORDINAL: usize = 9_999;
 
 const REASON_FONT_SIZE: f64 = 13.0;
+/// The room for the arrow before the graph builder's name.
+const BUILDER_INDENT: f64 = 20.0;
 
 /// The rounded label that represents a queue item.
 struct Chip {
@@ -51,44 +53,44 @@ impl Scene<'_> {
         if layout.lane_layouts.is_empty() {
             return;
         }
-        if let Some(control_loop) = &layout.control_loop {
-            self.draw_control_loop(control_loop, state, drawing);
+        if let Some(frame) = self.layout.api_server {
+            self.draw_api_server(frame, state, drawing);
         }
         let first = drawing.groups.len();
         let group = drawing.group("collector", layout.panel.x, layout.panel.y);
-        if layout.control_loop.is_none() {
-            draw_actor(group, layout.panel.at_origin());
+        draw_actor(group, layout.panel.at_origin());
+        if let Some(start) = layout.title_position {
+            let title = tr!(self.lang, deletion_collector);
+            if self.layout.viewport.interactive {
+                let group = drawing.group(
+                    "title:collector",
+                    layout.panel.x + start.x,
+                    layout.panel.y + start.y,
+                );
+                draw_menu_button(
+                    group.make_button("controller").describe("", title),
+                    title,
+                    layout.font_size,
+                );
+            } else {
+                draw_actor_title(group, Glyph::GEAR, title, start, layout.font_size + 2.0);
+            }
         }
-        if let Some(position) = layout.title_position {
-            let start = Point::new(position.x, position.y - 5.0);
-            draw_actor_title(
-                group,
-                Glyph::GEAR,
-                tr!(self.lang, deletion_collector),
-                start,
-                layout.font_size + 2.0,
-            );
-        }
-        for lane_layout in layout
-            .lane_layouts
-            .iter()
-            .filter(|layout| !self.is_on_card(layout.lane))
+        for &LaneLayout {
+            lane, name_position, ..
+        } in &layout.lane_layouts
         {
-            let name = Line::new(
-                lane_layout.lane.name(),
-                lane_layout.name_position.x,
-                lane_layout.name_position.y,
-                Ink::Kind,
+            let (size, ink) = match lane {
+                Lane::AttemptToDelete | Lane::AttemptToOrphan => (layout.queue_name_size, Ink::Text),
+                Lane::GraphChanges | Lane::AbsentOwnerCache => (layout.font_size, Ink::Kind),
+            };
+            let group = drawing.group(format!("{}:name", lane.name()), layout.panel.x, layout.panel.y);
+            group.text(
+                Line::new(lane.name(), name_position.x, name_position.y, ink)
+                    .size(size)
+                    .mono(),
             );
-            drawing
-                .group(
-                    format!("{}:name", lane_layout.lane.name()),
-                    layout.panel.x,
-                    layout.panel.y,
-                )
-                .text(name.size(layout.font_size).mono());
         }
-        self.draw_graph_builder(state, drawing);
         self.draw_worker(state, drawing);
         for lane_layout in &layout.lane_layouts {
             self.draw_lane(
@@ -100,16 +102,11 @@ impl Scene<'_> {
             );
         }
         darken(&mut drawing.groups[first..]);
+        if let Some(memory) = layout.memory {
+            self.draw_memory(self.panel_to_drawing(memory), state, drawing);
+        }
+        self.draw_graph_builder(state, drawing);
         self.draw_current_items(state, foreground);
-    }
-
-    /// Whether the control loop draws a card with the lane's name around it.
-    fn is_on_card(&self, lane: Lane) -> bool {
-        self.layout
-            .collector
-            .control_loop
-            .iter()
-            .any(|layout| layout.queues.iter().any(|queue| queue.0 == lane))
     }
 
     /// Draws one line, which is a button that shows the queues.
@@ -140,49 +137,47 @@ impl Scene<'_> {
         let Some(builder) = layout.graph_builder else {
             return;
         };
-        let worker = layout.worker.unwrap_or_default();
         let is_builder_active = state.activity.graph_change.is_some();
         let active_lane = state.activity.attempt.as_ref().map(|attempt| attempt.lane);
         let group = drawing.group("arrows", layout.panel.x, layout.panel.y);
+        darken(std::slice::from_mut(group));
         let mut draw_arrow = |from: Point, to: Point, is_active: bool| {
             let stroke = Stroke::new(if is_active { Ink::Accent } else { Ink::Border }, 1.6);
             Route::straight(from, to).draw(stroke, true, group);
         };
-        let vertical =
-            |x: f64, top: f64, bottom: f64| (Point::new(x, top + 2.0), Point::new(x, bottom - 2.0));
-        if !layout.is_band {
-            let (from, to) = vertical(builder.x + 18.0, builder.y + 1.0, builder.bottom());
-            draw_arrow(from, to, is_builder_active);
-        }
-        for &LaneLayout { lane, rect, .. } in &layout.lane_layouts {
-            let is_active = active_lane == Some(lane);
-            let is_between = |other: &LaneLayout| (rect.bottom()..worker.y).contains(&other.rect.y);
-            let adjoins_worker =
-                worker.y - rect.bottom() < rect.height && !layout.lane_layouts.iter().any(is_between);
-            match lane {
-                Lane::AttemptToDelete | Lane::AttemptToOrphan if layout.is_band => {
-                    let point = |x| Point::new(x, rect.centre().y);
-                    draw_arrow(point(rect.x - 19.0), point(rect.x - 3.0), is_builder_active);
-                    draw_arrow(point(rect.right() + 3.0), point(worker.x - 3.0), is_active);
-                }
-                Lane::AttemptToDelete | Lane::AttemptToOrphan if layout.is_column && adjoins_worker => {
-                    let (from, to) = vertical(rect.x + 18.0, rect.bottom(), worker.y);
-                    draw_arrow(from, to, is_active);
-                }
-                _ => {}
+        let name_y = builder.y + 12.0;
+        let [from, to] = [-9.0, 9.0].map(|offset| Point::new(builder.x + 8.0, name_y + offset));
+        draw_arrow(from, to, is_builder_active);
+        for &LaneLayout { lane, rect, .. } in layout.lane_layouts.iter().filter(|_| layout.is_wide) {
+            if let (Lane::AttemptToDelete | Lane::AttemptToOrphan, Some(worker)) = (lane, layout.worker) {
+                let point = |x| Point::new(x, rect.centre().y);
+                draw_arrow(point(rect.x - 19.0), point(rect.x - 3.0), is_builder_active);
+                draw_arrow(
+                    point(rect.right() + 3.0),
+                    point(worker.x - 3.0),
+                    active_lane == Some(lane),
+                );
             }
         }
+        if let Some(well) = self.builder_well() {
+            draw_well(group, well, is_builder_active);
+        }
         let ink = if is_builder_active { Ink::Accent } else { Ink::Kind };
-        let (x, y) = if layout.is_band {
-            draw_well(group, builder, is_builder_active);
-            (builder.x, builder.y - 6.0)
-        } else {
-            (
-                builder.x + 32.0,
-                baseline(builder.centre().y + 1.0, layout.font_size),
-            )
-        };
-        group.text(Line::new(tr!(self.lang, deletion_graph_builder), x, y, ink).size(layout.font_size));
+        let (name, y) = (
+            tr!(self.lang, deletion_graph_builder),
+            baseline(name_y, layout.font_size),
+        );
+        group.text(Line::new(name, builder.x + BUILDER_INDENT, y, ink).size(layout.font_size));
+    }
+
+    /// The place of the graph builder's event, if there is room for it below the builder's name.
+    fn builder_well(&self) -> Option<Rect> {
+        let builder = self
+            .layout
+            .collector
+            .graph_builder
+            .filter(|rect| rect.height > 40.0)?;
+        Some(Rect::new(builder.x, builder.bottom() - 25.0, builder.width, 25.0))
     }
 
     fn draw_lane(
@@ -207,33 +202,10 @@ impl Scene<'_> {
             count = items.len(),
             items = names
         );
-        let is_on_card = self.is_on_card(lane);
         let lane_group = drawing
             .group(lane.name(), lane_rect.x, lane_rect.y)
             .describe("", label);
-        lane_group.rect(
-            lane_rect.at_origin(),
-            7.0,
-            Some(if is_on_card { Ink::Sunk } else { Ink::Panel }),
-            None,
-        );
-
-        if let Some(attempt) = &state.activity.attempt
-            && attempt.lane == lane
-            && is_on_card
-            && items.is_empty()
-        {
-            let (text, size) = (
-                tr!(self.lang, deletion_queue_taken, name = attempt.item.name),
-                (layout.card_font_size() - 3.0).max(layout.font_size),
-            );
-            let lines = wrap(&text, size, lane_rect.width - 16.0);
-            for (row, line) in lines.iter().take(2).enumerate() {
-                let y = lane_rect.height / 2.0
-                    + 1.25 * size * (row as f64 - (lines.len().min(2) - 1) as f64 / 2.0);
-                lane_group.text(Line::new(line, 8.0, baseline(y, size), Ink::Accent).size(size));
-            }
-        }
+        lane_group.rect(lane_rect.at_origin(), 7.0, Some(Ink::Panel), None);
 
         let is_interactive = self.layout.viewport.interactive;
         if is_interactive && !items.is_empty() {
@@ -243,15 +215,17 @@ impl Scene<'_> {
         let item_height = layout.item_height_in(lane);
         let row_pitch = item_height + 3.0;
         let row_count = ((lane_rect.height / row_pitch) as usize).max(1);
-        let inset = ((lane_rect.height + 3.0 - row_count as f64 * row_pitch) / 2.0).floor();
+        let inset = ((lane_rect.height + 3.0 - row_count as f64 * row_pitch) / 2.0)
+            .floor()
+            .min(6.0);
         // The last row leaves space for a label that counts the items that do not fit.
         let count_label = |count: usize| match is_interactive {
             true => tr!(self.lang, deletion_more_items, count = count),
             false => format!("+{count}"),
         };
         let count_width = text_width(&count_label(items.len()), layout.font_size);
-        // In the band, the next item is the one nearest to the worker.
-        let is_mirrored = layout.is_band && item_height > layout.item_height;
+        // In a wide panel, the next item is the one nearest to the worker.
+        let is_mirrored = layout.is_wide && item_height > layout.item_height;
         let left = |x: f64, width: f64| {
             if is_mirrored {
                 lane_rect.width - x - width
@@ -260,7 +234,7 @@ impl Scene<'_> {
             }
         };
         // A single row of cards has room for at least three, even if their reasons must go.
-        let max_width = match is_on_card && row_count == 1 && items.len() >= 3 && lane_rect.width >= 300.0 {
+        let max_width = match is_mirrored && row_count == 1 && items.len() >= 3 && lane_rect.width >= 300.0 {
             true => ((lane_rect.width - 2.0 * inset - 8.0) / 3.0).floor(),
             false => lane_rect.width,
         };
@@ -329,9 +303,7 @@ impl Scene<'_> {
         match (self.model.entity_index(item.uid), &state.activity.graph_change) {
             (Some(entity), _) if is_watch_event => self.model.entities[entity].id.clone(),
             _ if is_watch_event => String::new(),
-            (_, Some(event))
-                if self.layout.collector.graph_builder.is_some() || self.layout.collector.parts.is_loop =>
-            {
+            (_, Some(event)) if self.layout.collector.graph_builder.is_some() => {
                 item_key(Lane::GraphChanges, event.uid, IN_PROGRESS_ORDINAL)
             }
             (_, Some(_)) => Lane::GraphChanges.name().to_owned(),
@@ -355,11 +327,11 @@ impl Scene<'_> {
             );
         };
         if let Some((event, builder)) = state.activity.graph_change.as_ref().zip(layout.graph_builder) {
-            let (indent, y, title) = match layout.is_band {
-                true => (-7.0, builder.y, ""),
-                false => (32.0, builder.y + 1.0, tr!(self.lang, deletion_graph_builder)),
+            let (indent, row, title) = match self.builder_well() {
+                Some(well) => (-7.0, well, ""),
+                None => (BUILDER_INDENT, builder, tr!(self.lang, deletion_graph_builder)),
             };
-            let area = Rect::new(builder.x + indent, y, builder.width - indent, builder.height);
+            let area = Rect::new(row.x + indent, row.y, row.width - indent, row.height);
             draw_item(event, Lane::GraphChanges, self.panel_to_drawing(area), title);
         }
         if let Some((attempt, header)) = state.activity.attempt.as_ref().zip(self.worker_header()) {
@@ -395,7 +367,6 @@ impl Scene<'_> {
             _ => String::new(),
         };
         if height > layout.item_height {
-            let font_size = layout.card_font_size();
             let both = (item.due.is_some() && !reason.is_empty()).then(|| format!("{reason} · {suffix}"));
             let mut forms = both.iter().chain([&suffix]);
             let suffix = forms
@@ -457,7 +428,7 @@ impl Scene<'_> {
                 [name_twelfths, 10.0].map(|twelfths| (chip.height * twelfths / 12.0).round());
             group.text(
                 Line::new(&chip.name, 0.35 * height, name_y, ink)
-                    .size(self.layout.collector.card_font_size())
+                    .size(font_size)
                     .bold(),
             );
             return group

@@ -3,10 +3,10 @@
 mod actors;
 mod badges;
 mod collector;
-mod control_loop;
 mod detours;
 mod edges;
 mod links;
+mod memory;
 mod objects;
 mod places;
 mod requests;
@@ -89,21 +89,17 @@ impl Scene<'_> {
     fn draw_header(&self, state: &State, drawing: &mut Drawing) {
         let font_size = self.layout.collector.font_size;
         let margin = self.layout.graph_area.x;
-        let (legend, clock) = match &self.layout.collector.control_loop {
+        let (legend, clock) = match self.layout.api_server {
             None => (
                 Some(Point::new(margin, 0.0)),
                 Point::new(drawing.width - margin, 13.0),
             ),
-            Some(layout) if layout.is_wide => (
-                Some(Point::new(145.0, layout.api_server.bottom() + 3.0)),
-                Point::new(
-                    layout.api_server.right() + 20.0,
-                    layout.api_server.bottom() + 16.0,
-                ),
+            Some(frame) => (
+                (frame.width >= 440.0).then(|| Point::new(frame.x + 130.0, 5.0)),
+                Point::new(frame.right() - 9.0, 18.0),
             ),
-            Some(_) => (None, Point::new(drawing.width - 9.0, 17.0)),
         };
-        let is_narrow = self.layout.viewport.is_narrow() || self.layout.collector.parts.is_loop;
+        let is_narrow = self.layout.viewport.is_narrow() || self.layout.api_server.is_some();
         // The legend lists the types of owner reference that occur: non-blocking (index 0) and blocking (index 1).
         if let Some(legend) = legend.filter(|_| self.model.reference_types_present.contains(&true)) {
             let group = drawing.group("legend", legend.x, legend.y);

@@ -80,21 +80,16 @@ impl Scene<'_> {
             let key = format!("{}:{}:{}", state.position, request.target, request.verb);
             let (start, end) = (self.sender_position(request, rect, state, boxes), rect.centre());
             let bend = 0.18 * (end.x - start.x).abs().min(300.0);
-            // In the control loop, a worker's request first follows the arrow to the API server.
-            let follows_loop = is_from_worker && self.layout.collector.parts.is_loop;
-            let control_point = match follows_loop {
-                true => Point::new(start.x, end.y),
-                false => Point::new(
-                    f64::midpoint(start.x, end.x),
-                    f64::midpoint(start.y, end.y) + bend,
-                ),
-            };
+            let control_point = Point::new(
+                f64::midpoint(start.x, end.x),
+                f64::midpoint(start.y, end.y) + bend,
+            );
             let (ink, colours, verb) = match is_rejected && !in_flight {
                 true => (Ink::Deleted, REFUSAL, verb.as_str()),
                 false => (Ink::Accent, REQUEST, request.verb),
             };
             let trail_group = drawing.group(format!("trail:{key}"), start.x, start.y);
-            if is_from_worker && !follows_loop {
+            if is_from_worker {
                 let relative_to_start = |point: Point| Point::new(point.x - start.x, point.y - start.y);
                 let route = Route::quadratic(
                     Point::default(),
@@ -270,10 +265,7 @@ impl Scene<'_> {
             .filter(|_| request.sender == Actor::GarbageCollector)
         {
             let worker = self.panel_to_drawing(worker);
-            if self.layout.collector.parts.is_loop {
-                return Point::new(worker.x + 50.0, worker.y);
-            }
-            return match self.layout.collector.is_column {
+            return match self.layout.collector.is_beside_objects {
                 true => Point::new(
                     worker.x,
                     worker.bottom() - self.layout.collector.line_height * 0.7,

@@ -49,10 +49,12 @@ impl Scene<'_> {
         }
         symbol.draw_outline(group, rect, 5.0);
         let name_width = text_width(&self.model.entities[index].object_ref.name, self.font_size());
-        // The control loop has few objects, and what holds one of them is part of its story.
-        let is_in_loop = self.layout.collector.control_loop.is_some();
+        // A figure of the collector has few objects, and what holds one of them is part of its story.
+        let shows_finalizer = self.layout.api_server.is_some();
         let finalizer = object.rows.iter().find_map(|row| match row {
-            Row::Finalizer(name) if is_in_loop => Some((row, finalizer_width(name, self.font_size()) + 1.0)),
+            Row::Finalizer(name) if shows_finalizer => {
+                Some((row, finalizer_width(name, self.font_size()) + 1.0))
+            }
             _ => None,
         });
         let mark_width =
@@ -66,7 +68,7 @@ impl Scene<'_> {
             };
         if has_name {
             let x = if rect.width >= MIN_WIDTH_WITH_ICON
-                || is_in_loop && ICON_WIDTH + name_width + mark_width <= rect.width
+                || shows_finalizer && ICON_WIDTH + name_width + mark_width <= rect.width
             {
                 ICON_WIDTH
             } else {

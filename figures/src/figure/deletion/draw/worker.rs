@@ -1,29 +1,48 @@
-//! Draws a garbage collector worker, with one line for each operation on its current item: a request, a classification
-//! or a decision.
+//! Draws a garbage collector worker, with the latest requests for its current item. Its decisions are in the listings.
 
 use super::{Scene, baseline};
-use crate::figure::deletion::activity::Attempt;
 use crate::figure::deletion::state::State;
 use crate::picture::symbols::{Glyph, draw_well};
-use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, fit, text_width};
-use kubeloupe_core::object::Name;
-use kubeloupe_core::sim::internal::ReferenceClassReason;
-use kubeloupe_core::sim::{Decision, QueueReason, ReferenceClass};
+use crate::picture::{Drawing, Ink, Line, MONO_WIDTH, Pen, Point, Rect, fit, text_width};
 use kubeloupe_engine::lenses::events::Operation;
 
 /// With more workers than this, the picture shows only the one that is at work.
 const MAX_DRAWN_WORKERS: usize = 5;
 
-/// The text of one operation.
-struct OperationLine {
-    /// The HTTP method. Empty if the operation is not a request.
+struct RequestLine<'a> {
     verb: &'static str,
-    text: String,
-    /// The outcome, such as a status code.
-    result: String,
-    /// Additional text, such as the propagation policy. It is shown before `result` if it fits.
-    detail: String,
-    ink: Ink,
+    /// The request's object, unless it is the worker's item.
+    object: &'a str,
+    /// `None` until the response arrives.
+    code: Option<u16>,
+}
+
+impl RequestLine<'_> {
+    fn of_state(state: &State) -> Vec<RequestLine<'_>> {
+        let Some(attempt) = &state.activity.attempt else {
+            return Vec::new();
+        };
+        let lines = attempt
+            .operations
+            .iter()
+            .enumerate()
+            .filter_map(|(index, (operation, name))| {
+                let &Operation::Request { verb, code, .. } = operation else {
+                    return None;
+                };
+                let is_in_flight = state.activity.requests_in_flight && index + 1 == attempt.operations.len();
+                Some(RequestLine {
+                    verb,
+                    object: if *name == attempt.item.name { "" } else { name },
+                    code: (!is_in_flight).then_some(code),
+                })
+            });
+        lines.collect()
+    }
+
+    fn code_text(&self) -> String {
+        self.code.map(|code| code.to_string()).unwrap_or_default()
+    }
 }
 
 impl Scene<'_> {
@@ -44,7 +63,7 @@ impl Scene<'_> {
     fn max_visible_lines(&self) -> usize {
         let layout = &self.layout.collector;
         layout.worker.map_or(0, |worker| {
-            ((worker.height - layout.item_height) / layout.line_height) as usize
+            ((worker.height - layout.item_height - 6.0) / layout.line_height) as usize
         })
     }
 
@@ -58,11 +77,9 @@ impl Scene<'_> {
             layout.font_size,
             state.activity.attempt.as_ref(),
         );
-        let lines = attempt.map_or_else(Vec::new, |attempt| {
-            self.operation_lines(attempt, state.activity.requests_in_flight)
-        });
+        let lines = RequestLine::of_state(state);
         let descriptions = lines.iter().map(|line| {
-            let parts = [line.verb, &line.text, &line.detail, &line.result];
+            let parts = [line.verb, line.object, &line.code_text()];
             parts
                 .into_iter()
                 .filter(|part| !part.is_empty())
@@ -111,64 +128,34 @@ impl Scene<'_> {
             );
         }
 
-        // A decision says least once the request that follows from it is listed, so it is the first line to go.
-        // The workbench keeps it, because it stops at each line.
-        let mut lines = lines;
-        while lines.len() > self.max_visible_lines() && !self.layout.viewport.interactive {
-            let is_decision = |line: &OperationLine| line.verb.is_empty() && line.result.is_empty();
-            let Some(index) = lines[..lines.len() - 1].iter().position(is_decision) else {
-                break;
-            };
-            lines.remove(index);
-        }
         let first_visible = lines.len().saturating_sub(self.max_visible_lines());
         for (index, line) in lines.iter().enumerate().skip(first_visible) {
             let top = header.bottom() - 1.0 + (index - first_visible) as f64 * layout.line_height;
             let group = drawing.group(format!("check:{index}"), header.x, top);
-            let (is_latest, y) = (
-                index + 1 == lines.len(),
-                baseline(layout.line_height / 2.0, font_size),
-            );
-            let highlight = Rect::new(-4.0, 0.0, header.width + 8.0, layout.line_height);
-            group.rect(highlight, 5.0, is_latest.then_some(Ink::AccentBg), None);
-            let ink = if is_latest { Ink::Accent } else { Ink::Text };
-            let indent = if line.verb.is_empty() {
-                0.0
+            let y = baseline(layout.line_height / 2.0, font_size);
+            let ink = if index + 1 == lines.len() {
+                Ink::Text
             } else {
-                (line.verb.len() as f64 * 0.61 + 0.5) * font_size
+                Ink::Kind
             };
-            let available_width = |result: &str| header.width - indent - text_width(result, font_size) - 8.0;
-            // A long name is shortened so that the detail fits.
-            let fits =
-                |result: &&String| text_width(&line.text, font_size).min(90.0) <= available_width(result);
-            let detail_and_result = [&*line.detail, &line.result]
-                .into_iter()
-                .filter(|part| !part.is_empty());
-            let detail_and_result = detail_and_result.collect::<Vec<_>>().join(" · ");
-            let is_success = line.result.starts_with('2') && !line.detail.is_empty();
-            let result_candidates = [
-                &detail_and_result,
-                if is_success { &line.detail } else { &line.result },
-            ];
-            let result = result_candidates.into_iter().find(fits).unwrap_or(&line.result);
-            if !line.verb.is_empty() {
-                group.text(Line::new(line.verb, 0.0, y, ink).size(font_size).mono().bold());
-            }
-            group.text(
-                Line::new(
-                    &fit(&line.text, font_size, available_width(result)),
-                    indent,
-                    y,
-                    ink,
-                )
-                .size(font_size),
+            let (indent, code) = (
+                (line.verb.len() as f64 * MONO_WIDTH + 0.5) * font_size,
+                line.code_text(),
             );
-            if !result.is_empty() {
-                group.text(
-                    Line::new(result, header.width, y, line.ink)
-                        .size(font_size)
-                        .right(),
-                );
+            group.rect(
+                Rect::new(0.0, 0.0, header.width, layout.line_height),
+                0.0,
+                None,
+                None,
+            );
+            group.text(Line::new(line.verb, 0.0, y, ink).size(font_size).mono().bold());
+            if !line.object.is_empty() {
+                let room = header.width - indent - text_width("200", font_size) - 6.0;
+                group.text(Line::new(&fit(line.object, font_size, room), indent, y, ink).size(font_size));
+            }
+            if let Some(status) = line.code {
+                let ink = if status < 300 { Ink::Kept } else { Ink::Deleted };
+                group.text(Line::new(&code, header.width, y, ink).size(font_size).right());
             }
         }
     }
@@ -207,80 +194,4 @@ impl Scene<'_> {
             );
         }
     }
-
-    /// Formats an attempt's operations. The GET of an owner and its classification share a line. A request that is
-    /// `in_flight` has no response yet.
-    fn operation_lines(&self, attempt: &Attempt, in_flight: bool) -> Vec<OperationLine> {
-        let lang = self.lang;
-        let mut lines: Vec<OperationLine> = Vec::new();
-        for (index, (operation, name)) in attempt.operations.iter().enumerate() {
-            let mut line = OperationLine {
-                verb: "",
-                text: name.clone(),
-                result: String::new(),
-                detail: String::new(),
-                ink: Ink::Kind,
-            };
-            match operation {
-                &Operation::Request {
-                    verb, detail, code, ..
-                } => {
-                    (line.verb, line.detail) = (verb, detail.to_owned());
-                    if !in_flight || index + 1 < attempt.operations.len() {
-                        line.result = code.to_string();
-                        line.ink = if code < 300 { Ink::Kind } else { Ink::Deleted };
-                    }
-                }
-                Operation::Classified(_, class, reason) => {
-                    if *reason == ReferenceClassReason::CachedAbsent {
-                        line.text = tr!(lang, deletion_owner, owner = name);
-                        line.detail = tr!(lang, deletion_cached).to_owned();
-                    } else if let Some(get_line) =
-                        lines.pop_if(|last| last.verb == "GET" && last.text == *name)
-                    {
-                        (line.verb, line.detail) = (get_line.verb, get_line.result);
-                    }
-                    if *reason == ReferenceClassReason::OtherUid {
-                        line.detail = tr!(lang, deletion_other_uid).to_owned();
-                    }
-                    let (class_label, ink) = match class {
-                        ReferenceClass::Solid => (tr!(lang, picture_reference_solid), Ink::Kept),
-                        ReferenceClass::Dangling => (tr!(lang, picture_reference_dangling), Ink::Deleted),
-                        ReferenceClass::Waiting => (tr!(lang, picture_reference_waiting), Ink::Waiting),
-                    };
-                    (line.result, line.ink) = (class_label.to_owned(), ink);
-                }
-                _ => {
-                    let (outcome, count) = outcome_arguments(operation);
-                    line.text = tr!(lang, deletion_outcome, outcome = outcome, count = count);
-                }
-            }
-            lines.push(line);
-        }
-        lines
-    }
-}
-
-/// The `outcome` and `count` arguments of the Fluent message `deletion_outcome`.
-fn outcome_arguments(operation: &Operation) -> (&'static str, u32) {
-    let outcome = match operation {
-        Operation::Decided(decision) => match *decision {
-            Decision::WaitForDependents { blocking } => return ("blocked", blocking),
-            Decision::OrphanDependents { dependents } => return ("orphan", dependents),
-            Decision::Keep | Decision::StripReferences { .. } => "keep",
-            Decision::Delete(_) => "delete",
-            Decision::Unblock => "cycle",
-            Decision::RemoveFinalizer(Name::ORPHAN) => "orphaned",
-            Decision::RemoveFinalizer(_) => "unblocked",
-            Decision::NoOwners => "noOwners",
-            Decision::UnmappedKind { .. } | Decision::Unreadable => "unknownKind",
-            Decision::ScopeMismatch { .. } => "scope",
-            Decision::RetryWithUidOnly | Decision::Namespace(_) => "conflict",
-        },
-        Operation::Skipped(QueueReason::AlreadyDeleting) => "terminating",
-        Operation::Skipped(QueueReason::Gone) => "gone",
-        Operation::Skipped(_) => "stale",
-        _ => "requeued",
-    };
-    (outcome, 0)
 }

@@ -1,31 +1,35 @@
-//! The layout of the garbage collector: a band below the graph, a column beside it, or compact rows.
+//! The layout of the garbage collector. Its parts are in the order of the work: `graphChanges`, the graph builder with
+//! its graph, the two work queues, and the worker with its cache. They run from left to right, or from top to bottom if
+//! the panel is narrow.
 
-use super::{LoopLayout, SHORT_STAGE_HEIGHT};
-use crate::figure::Viewport;
+use super::SHORT_STAGE_HEIGHT;
 use crate::figure::deletion::activity::Lane;
 use crate::figure::deletion::state::State;
-use crate::picture::{Point, Rect};
+use crate::figure::{MIN_WIDE_LAYOUT_WIDTH, Viewport};
+use crate::picture::{MONO_WIDTH, Point, Rect};
 
-/// The minimum width at which a viewport with a fixed height shows the collector beside the graph.
-const MIN_WIDTH_FOR_COLUMN: f64 = 700.0;
-/// The width of the collector's rows beside the graph, in a stage that is too short for the column.
-const SHORT_PANEL_WIDTH: f64 = 290.0;
-/// The smallest viewport in which the collector is a band, unless it is drawn alone.
-const MIN_SIZE_FOR_BAND: (f64, f64) = (780.0, 440.0);
+/// The least width of the panel beside the objects.
+const MIN_SIDE_WIDTH: f64 = 290.0;
+/// In a lower viewport, a panel below the objects would leave them no room.
+const MIN_HEIGHT_FOR_BELOW: f64 = 420.0;
+/// The height that the parts need below each other if each has its name above it, without the collector's graph.
+const SPACIOUS_HEIGHT: f64 = 445.0;
+/// In a lower viewport, the worker shows only its item.
+const MIN_HEIGHT_FOR_REQUESTS: f64 = 200.0;
 /// The height of a queue item that has its reason on a second line.
 const CARD_HEIGHT: f64 = 36.0;
-/// Monospaced characters are this wide, relative to the font size.
-const MONO_WIDTH: f64 = 0.61;
+/// The height of the title in the well of the collector's graph, and of each row of nodes below it.
+pub(in crate::figure::deletion) const MEMORY_ROW_HEIGHT: f64 = 27.0;
 
 /// Which parts of the garbage collector are drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(in crate::figure::deletion) struct CollectorParts {
     /// Whether each queue and the absent-owner cache is drawn, indexed by [`Lane`].
     pub lanes: [bool; 4],
-    /// Whether the collector fills the viewport, without a graph.
+    /// Whether the collector fills the viewport, without the objects.
     pub collector_only: bool,
-    /// Whether the collector is drawn as a control loop, with its own graph.
-    pub is_loop: bool,
+    /// Whether the collector's own graph is drawn.
+    pub has_memory: bool,
     /// Whether one line stands for the collector, whose lanes are then hidden.
     pub is_folded: bool,
 }
@@ -34,7 +38,7 @@ impl CollectorParts {
     pub(in crate::figure::deletion) const ALL: Self = CollectorParts {
         lanes: [true; 4],
         collector_only: false,
-        is_loop: false,
+        has_memory: false,
         is_folded: false,
     };
 
@@ -63,12 +67,9 @@ impl CollectorParts {
         }
     }
 
-    pub(super) fn visible_lanes(self, lanes: &[Lane]) -> Vec<Lane> {
-        lanes
-            .iter()
-            .copied()
-            .filter(|&lane| self.lanes[lane as usize])
-            .collect()
+    fn work_queues(self) -> Vec<Lane> {
+        let lanes = [Lane::AttemptToDelete, Lane::AttemptToOrphan].into_iter();
+        lanes.filter(|&lane| self.lanes[lane as usize]).collect()
     }
 }
 
@@ -86,263 +87,236 @@ pub(in crate::figure::deletion) struct LaneLayout {
 pub(in crate::figure::deletion) struct CollectorLayout {
     pub parts: CollectorParts,
     pub panel: Rect,
-    pub is_column: bool,
-    pub is_band: bool,
+    /// Whether the parts run from left to right.
+    pub is_wide: bool,
+    pub is_beside_objects: bool,
     /// Whether the items of `attemptToDelete` and `attemptToOrphan` have their reasons on a second line.
-    pub(super) has_cards: bool,
-    /// The share by which those items and the names of their queues are larger than usual.
-    pub card_growth: f64,
-    pub is_below_graph: bool,
+    has_cards: bool,
     pub font_size: f64,
+    /// The size of the names of the two work queues, which stand out in a lesson about them.
+    pub queue_name_size: f64,
     pub item_height: f64,
     /// The height of a line of text in the worker's box.
     pub line_height: f64,
-    /// The position of the title, if it fits.
+    /// The middle of the title's left edge, unless only the absent-owner cache is drawn.
     pub title_position: Option<Point>,
     pub lane_layouts: Vec<LaneLayout>,
-    /// The graph builder's place, between `graphChanges` and the other queues. The rows omit it.
+    /// The row with the graph builder's name and its event. A low panel omits it.
     pub graph_builder: Option<Rect>,
+    /// The collector's own graph.
+    pub memory: Option<Rect>,
     pub worker: Option<Rect>,
-    pub control_loop: Option<LoopLayout>,
 }
 
 impl CollectorLayout {
-    /// Returns the area that remains for the graph, and the layout of the collector.
+    /// Returns the area that remains for the objects, and the layout of a collector whose graph has `memory_rows`. The
+    /// panel stands beside the objects if they need the whole height and there is room for that.
     pub(super) fn split_area(
         content: Rect,
-        parts: CollectorParts,
+        (parts, memory_rows): (CollectorParts, usize),
         viewport: Viewport,
-        prefers_band: bool,
+        objects_need_height: bool,
     ) -> (Rect, Self) {
-        let (has_height, mut area) = (viewport.height.is_some(), content);
+        let font_size = if viewport.height.is_some() { 13.0 } else { 12.0 };
         let mut layout = CollectorLayout {
             parts,
-            font_size: if has_height { 13.0 } else { 12.0 },
+            font_size,
+            queue_name_size: if parts.has_memory && !viewport.interactive {
+                font_size + 3.0
+            } else {
+                font_size
+            },
+            item_height: font_size + 6.0,
+            line_height: font_size + 5.0,
             ..CollectorLayout::default()
         };
+        let mut area = content;
+        let memory_height = parts
+            .has_memory
+            .then_some(MEMORY_ROW_HEIGHT * (memory_rows + 1) as f64 - 4.0);
+        let is_low = viewport.height.is_some_and(|height| {
+            height
+                < if viewport.is_narrow() {
+                    SHORT_STAGE_HEIGHT
+                } else {
+                    MIN_HEIGHT_FOR_BELOW
+                }
+        });
         if parts.is_folded {
-            (layout.panel, layout.is_below_graph) = (
-                Rect {
-                    height: 30.0,
-                    ..content
-                },
-                true,
-            );
-            area.height = (area.height - layout.panel.height - 6.0).max(0.0);
-        }
-        if !parts.lanes.contains(&true) {
+            layout.panel = Rect {
+                height: 30.0,
+                ..content
+            };
+        } else if !parts.lanes.contains(&true) {
             return (area, layout);
-        }
-        let is_wide = if has_height {
-            viewport.width >= MIN_WIDTH_FOR_COLUMN
-        } else {
-            !viewport.is_narrow()
-        };
-        let is_short =
-            viewport.interactive && viewport.height.is_some_and(|height| height < SHORT_STAGE_HEIGHT);
-        let has_room_for_band = viewport.width >= MIN_SIZE_FOR_BAND.0
-            && (parts.collector_only || viewport.height >= Some(MIN_SIZE_FOR_BAND.1));
-        layout.has_cards = viewport.interactive && content.height >= 420.0;
-        if prefers_band && viewport.interactive && has_room_for_band {
-            layout.place_band(content);
-            area.height = (area.height - layout.panel.height - 6.0).max(0.0);
-        } else if parts.collector_only && content.height >= 330.0 {
-            layout.place_column(content);
-        } else if is_short && viewport.width >= 2.0 * SHORT_PANEL_WIDTH && !parts.collector_only {
-            let width = (0.35 * viewport.width).clamp(SHORT_PANEL_WIDTH, 400.0).floor();
-            area.width -= width + 6.0;
-            let x = content.right() - width;
-            layout.place_rows(Rect { x, width, ..content }, 3.0);
-            layout.panel.y += ((content.height - layout.panel.height) / 2.0).max(0.0).floor();
-        } else if is_wide && parts.shows_queues() && !parts.collector_only {
-            let width = (0.3 * viewport.width)
-                .clamp(if has_height { 310.0 } else { 262.0 }, 400.0)
-                .floor();
-            area.width -= width + if has_height { 20.0 } else { 10.0 };
-            layout.place_column(Rect {
+        } else if (is_low || objects_need_height)
+            && viewport.width >= 2.0 * MIN_SIDE_WIDTH
+            && !parts.collector_only
+        {
+            let width = (0.33 * viewport.width).clamp(MIN_SIDE_WIDTH, 400.0).floor();
+            area.width -= width + 12.0;
+            let side = Rect {
                 x: content.right() - width,
                 width,
                 ..content
-            });
+            };
+            layout.place_downwards(
+                side,
+                side.height >= SPACIOUS_HEIGHT + memory_height.unwrap_or(0.0),
+                memory_height,
+                viewport,
+            );
+            layout.panel.y += ((content.height - layout.panel.height) / 2.0).max(0.0).floor();
+            layout.is_beside_objects = true;
+            return (area, layout);
+        } else if viewport.width >= MIN_WIDE_LAYOUT_WIDTH && parts.shows_queues() {
+            layout.place_across(content, memory_height);
         } else {
-            layout.place_rows(content, if content.height > 0.0 { 7.0 } else { 4.0 });
-            layout.is_below_graph = true;
-            area.height = (area.height - layout.panel.height - 6.0).max(0.0);
+            layout.place_downwards(
+                content,
+                parts.collector_only && content.height >= SPACIOUS_HEIGHT,
+                memory_height,
+                viewport,
+            );
         }
+        area.height = (area.height - layout.panel.height - 6.0).max(0.0);
         (area, layout)
-    }
-
-    /// Moves the panel below the graph, unless it is beside it. Call this once the graph's height is known.
-    pub(super) fn move_below(&mut self, graph: Rect) {
-        if self.is_below_graph {
-            self.panel.y = graph.bottom() + 6.0;
-        }
     }
 
     /// The height of an item in a lane.
     pub(in crate::figure::deletion) fn item_height_in(&self, lane: Lane) -> f64 {
         match lane {
-            Lane::AttemptToDelete | Lane::AttemptToOrphan if self.has_cards => {
-                (CARD_HEIGHT * (1.0 + self.card_growth)).round()
-            }
+            Lane::AttemptToDelete | Lane::AttemptToOrphan if self.has_cards => CARD_HEIGHT,
             _ => self.item_height,
         }
     }
 
-    /// The font size of the names on cards.
-    pub(in crate::figure::deletion) fn card_font_size(&self) -> f64 {
-        (self.font_size * (1.0 + self.card_growth)).round()
+    /// Adds a lane that has its name above it.
+    fn add_lane(&mut self, lane: Lane, rect: Rect) {
+        let name_position = Point::new(rect.x, rect.y - 6.0);
+        self.lane_layouts.push(LaneLayout {
+            lane,
+            name_position,
+            rect,
+        });
     }
 
-    /// Three columns in the order of the work: the graph builder, the two queues, and the worker with its cache.
-    fn place_band(&mut self, content: Rect) {
-        let (padding, gap, left_width) = (12.0, 22.0, 166.0);
-        let right_width = (0.3 * content.width).floor();
-        let (x, right) = (padding + left_width + gap, content.width - padding - right_width);
-        let lane_rects = [
-            Rect::new(padding, 52.0, left_width, 72.0),
-            Rect::new(x, 26.0, right - gap - x, 2.0 * CARD_HEIGHT + 11.0),
-            Rect::new(x, 132.0, right - gap - x, CARD_HEIGHT + 8.0),
-            Rect::new(right, 26.0, right_width, 25.0),
-        ];
-        let lanes = Lane::ALL
-            .into_iter()
-            .zip(lane_rects)
-            .map(|(lane, rect)| LaneLayout {
-                lane,
-                name_position: Point::new(rect.x, rect.y - 6.0),
-                rect,
-            });
-        *self = CollectorLayout {
-            panel: Rect {
-                height: 186.0,
-                ..content
-            },
-            is_band: true,
-            is_below_graph: true,
-            has_cards: true,
-            item_height: 19.0,
-            line_height: 18.0,
-            title_position: Some(Point::new(padding, 24.0)),
-            lane_layouts: lanes.collect(),
-            graph_builder: Some(Rect::new(padding, 151.0, left_width, 25.0)),
-            worker: Some(Rect::new(right, 56.0, right_width, 120.0)),
-            ..self.clone()
+    /// Three columns: the graph builder, the work queues, and the worker.
+    fn place_across(&mut self, content: Rect, memory_height: Option<f64>) {
+        let (padding, gap, top) = (12.0, 22.0, 26.0);
+        let queues = self.parts.work_queues();
+        let left_width = match memory_height {
+            _ if queues.is_empty() => content.width - 2.0 * padding,
+            Some(_) => (0.34 * content.width).floor(),
+            None => 186.0,
         };
+        let least_height = memory_height.map_or(0.0, |height| 108.0 + height + padding);
+        // A lesson about the collector gives it nearly half of the picture.
+        let share = if memory_height.is_some() { 0.45 } else { 0.0 };
+        let height = least_height
+            .max(if queues.len() > 1 { 186.0 } else { 156.0 })
+            .max((share * content.height).floor());
+        let bottom = height - padding;
+        self.panel = Rect { height, ..content };
+        self.title_position = Some(Point::new(padding, 20.0));
+        (self.is_wide, self.has_cards) = (true, true);
+        let changes_bottom = if memory_height.is_some() {
+            81.0
+        } else {
+            bottom - 48.0
+        };
+        self.add_lane(
+            Lane::GraphChanges,
+            Rect::new(padding, 56.0, left_width, changes_bottom - 56.0),
+        );
+        let builder_bottom = memory_height.map_or(bottom, |_| 107.0);
+        self.graph_builder = Some(Rect::new(
+            padding,
+            changes_bottom + 1.0,
+            left_width,
+            builder_bottom - changes_bottom - 1.0,
+        ));
+        self.memory = memory_height.map(|_| Rect::new(padding, 108.0, left_width, bottom - 108.0));
+        if queues.is_empty() {
+            return;
+        }
+        let worker_width = (0.24 * content.width).floor();
+        let (x, right) = (padding + left_width + gap, content.width - padding - worker_width);
+        let last_height = CARD_HEIGHT + 8.0;
+        for (index, &lane) in queues.iter().enumerate() {
+            let (y, end) = match (index, queues.len()) {
+                (_, 1) => (top, bottom),
+                (0, _) => (top, bottom - last_height - 22.0),
+                _ => (bottom - last_height, bottom),
+            };
+            self.add_lane(lane, Rect::new(x, y, right - gap - x, end - y));
+        }
+        let mut worker_top = top;
+        if self.parts.lanes[Lane::AbsentOwnerCache as usize] {
+            self.add_lane(Lane::AbsentOwnerCache, Rect::new(right, top, worker_width, 25.0));
+            worker_top += 30.0;
+        }
+        self.worker = Some(Rect::new(right, worker_top, worker_width, bottom - worker_top));
     }
 
-    fn place_rows(&mut self, content: Rect, padding: f64) {
-        self.has_cards = false;
-        let is_spacious = content.height >= 560.0 || self.parts.collector_only;
-        (self.item_height, self.line_height) = (self.font_size + 6.0, self.font_size + 5.0);
-        let (width, indent) = (
-            content.width - 2.0 * padding,
-            (16.0 * MONO_WIDTH * self.font_size + 4.0).ceil(),
-        );
+    /// One part below the other. Unless the panel `is_spacious`, each lane is one row that starts with its name.
+    fn place_downwards(
+        &mut self,
+        area: Rect,
+        is_spacious: bool,
+        memory_height: Option<f64>,
+        viewport: Viewport,
+    ) {
+        let (padding, gap) = if is_spacious { (12.0, 6.0) } else { (5.0, 2.0) };
+        let (width, row_height) = (area.width - 2.0 * padding, self.item_height + 4.0);
+        let indent = (MONO_WIDTH * (16.0 * self.font_size).max(15.0 * self.queue_name_size) + 4.0).ceil();
         let mut y = padding;
+        let mut next_rect = |height: f64| {
+            y += height + gap;
+            Rect::new(padding, y - height - gap, width, height)
+        };
+        self.has_cards = is_spacious;
+        if self.parts.shows_queues() {
+            let title = next_rect(if viewport.interactive { 28.0 } else { 20.0 });
+            self.title_position = Some(Point::new(padding, title.centre().y));
+        }
         for lane in Lane::ALL {
-            if lane == Lane::AbsentOwnerCache && self.parts.shows_queues() {
-                let line_count = if is_spacious { 4.0 } else { 2.0 };
-                let worker = Rect::new(
-                    padding,
-                    y,
-                    width,
-                    self.item_height + 6.0 + line_count * self.line_height,
-                );
-                y = worker.bottom() + 2.0;
-                self.worker = Some(worker);
+            if lane == Lane::AbsentOwnerCache && !self.parts.work_queues().is_empty() {
+                let line_count = match viewport.height {
+                    _ if is_spacious => 3.0,
+                    _ if memory_height.is_some() => 2.0,
+                    Some(height) if height < MIN_HEIGHT_FOR_REQUESTS => 0.0,
+                    _ => 1.0,
+                };
+                self.worker = Some(next_rect(row_height + 2.0 + line_count * self.line_height));
             }
-            if self.parts.lanes[lane as usize] {
-                let rect = Rect::new(padding + indent, y, width - indent, self.item_height + 4.0);
-                let name_position = Point::new(padding, rect.centre().y + 4.0);
+            if !self.parts.lanes[lane as usize] {
+                continue;
+            } else if is_spacious {
+                let row_count = if lane == Lane::AttemptToDelete { 2.0 } else { 1.0 };
+                let height = row_count * (self.item_height_in(lane) + 3.0) + 5.0;
+                let rect = next_rect(height + 17.0);
+                self.add_lane(lane, Rect::new(padding, rect.y + 17.0, width, height));
+            } else {
+                let row = next_rect(row_height);
                 self.lane_layouts.push(LaneLayout {
                     lane,
-                    name_position,
-                    rect,
+                    name_position: Point::new(padding, row.centre().y + 4.0),
+                    rect: Rect::new(padding + indent, row.y, width - indent, row_height),
                 });
-                y = rect.bottom() + 2.0;
+            }
+            if lane == Lane::GraphChanges {
+                let own_row = is_spacious.then(|| next_rect(row_height));
+                self.memory = memory_height.map(&mut next_rect);
+                // Without a row of its own, the graph builder follows the title of its graph.
+                let shared_row = self
+                    .memory
+                    .map(|graph| Rect::new(graph.x + 76.0, graph.y, width - 80.0, row_height));
+                self.graph_builder = own_row.or(shared_row);
             }
         }
         self.panel = Rect {
-            height: y - 2.0 + padding,
-            ..content
-        };
-    }
-
-    /// Uses the widest spacing that fits.
-    fn place_column(&mut self, area: Rect) {
-        // A height of 0 means that the height is unlimited, so skip the tightest spacings.
-        let min_spacing_tenths = if area.height > 0.0 { 0 } else { 3 };
-        for spacing_tenths in (min_spacing_tenths..=10).rev() {
-            self.place_column_with_spacing(area, f64::from(spacing_tenths) / 10.0);
-            if self.panel.height <= area.height {
-                break;
-            }
-        }
-        self.panel.y += ((area.height - self.panel.height) / 2.0).max(0.0).floor();
-    }
-
-    /// `spacing` is 0 for the most compact column, and 1 for the most spacious.
-    fn place_column_with_spacing(&mut self, area: Rect, spacing: f64) {
-        let interpolate = |compact: f64, spacious: f64| (compact + (spacious - compact) * spacing).round();
-        let (padding, name_height) = (interpolate(7.0, 18.0), self.font_size + interpolate(5.0, 10.0));
-        (self.item_height, self.line_height) = (
-            self.font_size + interpolate(6.0, 14.0),
-            self.font_size + interpolate(5.0, 16.0),
-        );
-        let width = area.width - 2.0 * padding;
-        let (parts, item_height) = (self.parts, self.item_height);
-        let (mut lane_layouts, heights) = (Vec::new(), Lane::ALL.map(|lane| self.item_height_in(lane)));
-        let mut add_lanes = |lanes: &[Lane], top: f64, item_rows: f64| {
-            let item_height = heights[lanes[0] as usize];
-            let lanes = parts.visible_lanes(lanes);
-            let height = item_rows * (item_height + 3.0) + interpolate(3.0, 9.0);
-            let orphan_queue_width = (0.42 * width).max(15.0 * MONO_WIDTH * self.font_size).ceil();
-            for &lane in &lanes {
-                let (x, width) = match lane {
-                    Lane::AttemptToDelete if lanes.len() > 1 => (padding, width - orphan_queue_width - 8.0),
-                    Lane::AttemptToOrphan if lanes.len() > 1 => {
-                        (padding + width - orphan_queue_width, orphan_queue_width)
-                    }
-                    _ => (padding, width),
-                };
-                lane_layouts.push(LaneLayout {
-                    lane,
-                    name_position: Point::new(x, top + name_height - 6.0),
-                    rect: Rect::new(x, top + name_height, width, height),
-                });
-            }
-            if lanes.is_empty() {
-                top
-            } else {
-                top + name_height + height
-            }
-        };
-        let mut y = padding + self.font_size;
-        self.title_position = Some(Point::new(padding, y - 1.0));
-        y = add_lanes(&[Lane::GraphChanges], y + interpolate(2.0, 10.0), 1.0);
-        let builder = Rect::new(padding, y, width, item_height + interpolate(4.0, 12.0));
-        y = if self.has_cards {
-            let y = add_lanes(&[Lane::AttemptToDelete], builder.bottom() - 2.0, 2.0);
-            add_lanes(&[Lane::AttemptToOrphan], y, 1.0)
-        } else {
-            add_lanes(
-                &[Lane::AttemptToDelete, Lane::AttemptToOrphan],
-                builder.bottom() - 2.0,
-                2.0,
-            )
-        };
-        let height = item_height + interpolate(8.0, 20.0) + 4.0 * self.line_height;
-        let worker = Rect::new(padding, y + interpolate(14.0, 34.0), width, height);
-        y = add_lanes(
-            &[Lane::AbsentOwnerCache],
-            worker.bottom() + interpolate(0.0, 8.0),
-            1.0,
-        );
-        (self.lane_layouts, self.graph_builder, self.worker, self.is_column) =
-            (lane_layouts, Some(builder), Some(worker), true);
-        self.panel = Rect {
-            height: y + padding,
+            height: y - gap + padding,
             ..area
         };
     }

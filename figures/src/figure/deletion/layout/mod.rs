@@ -5,20 +5,20 @@ mod arranged;
 mod boxes;
 mod categories;
 mod collector;
-mod control_loop;
 mod layers;
 mod outline;
 mod places;
 mod spacing;
+mod squeezed;
 mod tiles;
 mod waiting;
 
-pub(super) use collector::{CollectorLayout, CollectorParts, LaneLayout};
-pub(super) use control_loop::LoopLayout;
+pub(super) use collector::{CollectorLayout, CollectorParts, LaneLayout, MEMORY_ROW_HEIGHT};
 pub(super) use outline::{LABELLED_INDENT, OUTLINE_NAME_WIDTH, is_in_outline};
 pub(super) use places::PADDING as PLACE_PADDING;
 
 use super::actors::ActorKind;
+use super::memory;
 use super::model::{Edge, Entity, Model};
 use super::{Arrangement, Positions};
 use crate::figure::Viewport;
@@ -31,6 +31,8 @@ use std::rc::Rc;
 
 /// The height of the legend and the clock.
 const HEADER_HEIGHT: f64 = 20.0;
+/// The space between the API server's frame and the collector, for the arrows of events and requests.
+const TRAFFIC_HEIGHT: f64 = 24.0;
 /// The space above the first row of boxes, for the ring around a selected one.
 const TOP_MARGIN: f64 = 6.0;
 /// The smallest boxes in a viewport with a fixed height.
@@ -161,6 +163,8 @@ pub(super) struct Layout {
     pub graph_area: Rect,
     pub graph: GraphLayout,
     pub collector: CollectorLayout,
+    /// The frame around the objects, which tells them from the collector's graph in a figure.
+    pub api_server: Option<Rect>,
     pub actors: ActorsLayout,
     /// Whether the user can move the boxes.
     pub is_movable: bool,
@@ -201,52 +205,81 @@ impl Layout {
             .map_or(0.0, |height| (height - top - bottom).max(0.0));
         let content = Rect::new(margin, top, viewport.width - 2.0 * margin, height);
         let mut actors = ActorsLayout::default();
-        let (visible_area, graph, mut collector) = if parts.is_loop {
-            control_loop::place(model, parts, viewport)
+        // The objects keep the form that they have beside the folded collector, however much room its queues take.
+        let form = (viewport.interactive && parts.shows_queues() && !parts.collector_only).then(|| {
+            Layout::new(model, CollectorParts::FOLDED, viewport, arrangement)
+                .graph
+                .form
+        });
+        let is_framed = parts.has_memory && !viewport.interactive;
+        let memory_rows = if parts.has_memory {
+            memory::rows(model).len()
         } else {
-            // The objects keep the form that they have beside the folded collector, however much room its queues take.
-            let form = (viewport.interactive && parts.shows_queues() && !parts.collector_only).then(|| {
-                Layout::new(model, CollectorParts::FOLDED, viewport, arrangement)
-                    .graph
-                    .form
-            });
-            let mut place = |prefers_band, arrangement| {
-                let (whole, collector) = CollectorLayout::split_area(content, parts, viewport, prefers_band);
-                let place_in = |area| place_graph(model, area, viewport, arrangement, form);
-                let kinds = if parts.collector_only {
-                    &[][..]
-                } else {
-                    &model.actors
-                };
-                let (area, graph);
-                (area, graph, actors) = ActorsLayout::place(whole, (model, kinds), viewport, &place_in);
-                (area, graph, collector)
-            };
-            // Below a graph that scrolls, the collector would be out of view. Moving a box does not move the collector.
-            let automatic = Arrangement {
-                positions: None,
-                ..arrangement.clone()
-            };
-            let (area, graph, collector) = place(true, &automatic);
-            let prefers_band = !collector.is_band || parts.collector_only || graph.fits(area);
-            if prefers_band && arrangement.positions.as_ref().is_none_or(Positions::is_empty) {
-                (area, graph, collector)
-            } else {
-                place(prefers_band, arrangement)
-            }
+            0
         };
+        let mut place = |objects_need_height, arrangement| {
+            let (whole, collector) =
+                CollectorLayout::split_area(content, (parts, memory_rows), viewport, objects_need_height);
+            if is_framed {
+                let below = if collector.is_beside_objects {
+                    6.0
+                } else {
+                    TRAFFIC_HEIGHT
+                };
+                let height = (whole.height - 6.0 - below).max(0.0);
+                let area = Rect::new(whole.x + 5.0, whole.y + 6.0, whole.width - 10.0, height);
+                return (area, squeezed::place(model, area, viewport), collector);
+            }
+            let place_in = |area| place_graph(model, area, viewport, arrangement, form);
+            let kinds = if parts.collector_only {
+                &[][..]
+            } else {
+                &model.actors
+            };
+            let (area, graph);
+            (area, graph, actors) = ActorsLayout::place(whole, (model, kinds), viewport, &place_in);
+            (area, graph, collector)
+        };
+        // Below a graph that scrolls, the collector would be out of view. Moving a box does not move the collector.
+        let automatic = Arrangement {
+            positions: None,
+            ..arrangement.clone()
+        };
+        let mut placed = place(false, &automatic);
+        let overflows =
+            placed.2.is_wide && viewport.height.is_some() && !is_framed && !placed.1.fits(placed.0);
+        if overflows
+            || arrangement
+                .positions
+                .as_ref()
+                .is_some_and(|positions| !positions.is_empty())
+        {
+            placed = place(overflows, arrangement);
+        }
+        let (visible_area, graph, mut collector) = placed;
         let mut area = visible_area;
         if !parts.collector_only {
             area.height = area.height.max(graph.bottom - area.y);
         }
         let used_area = actors.move_below(area);
-        if !parts.collector_only {
-            collector.move_below(used_area);
+        let api_server =
+            is_framed.then(|| Rect::new(area.x - 5.0, 1.0, area.width + 10.0, area.bottom() + 4.0));
+        if !parts.collector_only && !collector.is_beside_objects && collector.panel.height > 0.0 {
+            collector.panel.y =
+                api_server.map_or(used_area.bottom() + 6.0, |frame| frame.bottom() + TRAFFIC_HEIGHT);
         }
+        let height = api_server
+            .unwrap_or(used_area)
+            .bottom()
+            .max(collector.panel.bottom())
+            + bottom;
         Layout {
             viewport,
-            height: (used_area.bottom().max(collector.panel.bottom()) + bottom)
-                .max(viewport.height.filter(|_| parts.is_loop).unwrap_or(0.0)),
+            height: viewport
+                .height
+                .filter(|_| is_framed)
+                .map_or(height, |given| given.max(height)),
+            api_server,
             graph_area: area,
             is_movable: viewport.interactive
                 && arrangement.positions.is_some()

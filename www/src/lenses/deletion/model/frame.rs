@@ -79,6 +79,22 @@ impl Frame {
         owner.unwrap_or(0).min(MAX_ORPHAN_STOPS)
     }
 
+    /// How many of the step's effects have happened between its first `request_count` requests and the next one.
+    pub fn effect_count_after(&self, request_count: usize) -> usize {
+        let mut calls =
+            (0..self.effects.len()).filter(|&index| matches!(self.effects[index], Effect::Call(_)));
+        let Some(next_call) = calls.nth(request_count) else {
+            return self.effects.len();
+        };
+        // A write is reported before its request.
+        let earlier = self.effects[..next_call].iter();
+        next_call
+            - earlier
+                .rev()
+                .take_while(|effect| matches!(effect, Effect::Written { .. }))
+                .count()
+    }
+
     /// What the run waits for at a virtual time, in seconds since its start. `None` at the time of a key step, and
     /// during a wait that is too short to be shown.
     pub fn wait_caption(&self, lang: Lang, seconds: f64) -> Option<String> {

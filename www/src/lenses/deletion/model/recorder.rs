@@ -3,10 +3,10 @@
 use super::waits::WaitLog;
 use crate::cluster::{Catalog, ObjectLog, Source};
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::object::{Duration, Facts, Name, Time};
+use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::internal::DueReason;
-use kubeloupe_core::sim::{Action, BranchId, Effect, QueueName, World};
-use kubeloupe_engine::lenses::events::KeySteps;
+use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, Watcher, World};
+use kubeloupe_engine::lenses::events::{KeySteps, is_visible_write};
 use kubeloupe_engine::{RecordedStep, Recorder};
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -30,6 +30,8 @@ pub(super) struct BranchRecord {
     pub(super) log: ObjectLog,
     pub(super) key_steps: KeySteps,
     pub(super) waits: WaitLog,
+    /// The positions of the steps that change the picture, in order.
+    pub(super) drawn_steps: Vec<usize>,
     /// The position, the time and the new number whenever the items that wait in `attemptToDelete` or are being
     /// processed change in number.
     backlog: Vec<(usize, Time, usize)>,
@@ -105,6 +107,9 @@ impl Recorder for DeletionRecorder {
             .log
             .record(catalog, step.position, time, &relative(self.origin, step.effects));
         branch.key_steps.record(step);
+        if is_drawn(step, &branch.key_steps) {
+            branch.drawn_steps.push(step.position);
+        }
         branch.waits.record(step, time, self.due_timer, &branch.key_steps);
         let queue = step.world.gc().queue(QueueName::AttemptToDelete);
         let count = queue.map_or(0, |queue| queue.len() + queue.processing().len());
@@ -118,6 +123,7 @@ impl Recorder for DeletionRecorder {
         let branch = &mut self.branches[branch.0];
         branch.log = branch.log.up_to(length);
         branch.waits.truncate(length);
+        branch.drawn_steps.retain(|&position| position <= length);
         branch.backlog.retain(|entry| entry.0 <= length);
     }
 
@@ -131,6 +137,13 @@ impl Recorder for DeletionRecorder {
             log: parent.log.up_to(length),
             key_steps,
             waits,
+            drawn_steps: Vec::from_iter(
+                parent
+                    .drawn_steps
+                    .iter()
+                    .copied()
+                    .filter(|&position| position <= length),
+            ),
             backlog: Vec::from_iter(parent.backlog.iter().copied().filter(|entry| entry.0 <= length)),
         });
     }
@@ -138,6 +151,47 @@ impl Recorder for DeletionRecorder {
     fn removed(&mut self, branch: BranchId) {
         self.branches.remove(branch.0);
     }
+}
+
+/// Whether a step is an action, or concerns an object that the run affects, either in the API server or in the garbage
+/// collector. The clock, Leases, hidden Nodes and the caches of other controllers are not drawn.
+fn is_drawn(step: &RecordedStep<'_>, key_steps: &KeySteps) -> bool {
+    let cluster = step.world.cluster();
+    let is_shown = |kind, name, uid| {
+        key_steps.has_affected(uid, step.position) && !cluster.is_bookkeeping_name(kind, name)
+    };
+    let has_box = |object: &Object| {
+        is_shown(
+            cluster.kinds.get(object.kind).kind,
+            object.meta.name,
+            object.meta.uid,
+        )
+    };
+    step.action.is_input()
+        || step.effects.iter().any(|effect| match effect {
+            Effect::Written {
+                change,
+                before,
+                after,
+                ..
+            } => has_box(after) && is_visible_write(*change, before.as_deref(), after),
+            Effect::Delivered { informer, object, .. } | Effect::Dropped { informer, object } => {
+                informer.watcher == Watcher::GarbageCollector && has_box(object)
+            }
+            Effect::Dequeued {
+                item: Item::Node { identity, .. } | Item::GraphChange { identity, .. },
+                ..
+            }
+            | Effect::Due {
+                item: Item::Node { identity, .. },
+                ..
+            }
+            | Effect::Decided { item: identity, .. } => is_shown(identity.kind, identity.name, identity.uid),
+            Effect::Call(call) => {
+                call.by == Actor::GarbageCollector && matches!(step.action, Action::Call { .. })
+            }
+            _ => false,
+        })
 }
 
 /// Makes the times in `effects` relative to `origin`.

@@ -7,6 +7,8 @@ use crate::cluster::{ObjectLog, Source};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault, HistoryError, Schedule, World};
 use kubeloupe_engine::document::{Operation, Performance, RunMoment, SkippedAction, UserAction};
+use kubeloupe_engine::lenses::Lens;
+use kubeloupe_engine::lenses::code::{LineMove, Trace};
 use kubeloupe_engine::lenses::events::{KeyEvent, KeySteps};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_figures::figure::Framing;
@@ -203,6 +205,47 @@ impl DeletionSession {
             }
             offset += direction;
         }
+    }
+
+    /// The position of the next step in a direction, 1 or -1, that is a key step or changes the picture.
+    pub fn drawn_position(&self, direction: isize) -> usize {
+        let (key, steps) = (self.key_position(direction), self.drawn_steps());
+        if direction > 0 {
+            let later = steps.iter().find(|&&step| step > self.position());
+            later.map_or(key, |&step| step.min(key))
+        } else {
+            let earlier = steps.iter().rfind(|&&step| step < self.position());
+            earlier.map_or(key, |&step| step.max(key))
+        }
+    }
+
+    fn drawn_steps(&self) -> &[usize] {
+        &self.recorder.branches[self.branch().0].drawn_steps
+    }
+
+    /// Whether playback stops at the position, if it stops only at key steps.
+    pub fn is_at_key_step(&self) -> bool {
+        let steps = self.key_steps();
+        steps.count(self.position()) > steps.count(self.position().saturating_sub(1))
+    }
+
+    /// The code that the shown step has run. There is none at the end, where the collector is at rest.
+    pub fn shown_trace(&mut self) -> Option<Trace> {
+        let is_end = self.is_complete() && self.position() == self.length() && !self.is_at_key_step();
+        let is_drawn = self.drawn_steps().binary_search(&self.position()).is_ok();
+        (is_drawn && !is_end).then(|| self.trace(Lens::Deletion))?
+    }
+
+    /// The nearest drawn step before or after `position` that runs any code.
+    pub fn adjacent_trace(&mut self, position: usize, direction: LineMove) -> Option<(usize, Trace)> {
+        let mut steps = self.drawn_steps().to_vec();
+        if direction == LineMove::Back {
+            steps.retain(|&step| step < position);
+            steps.reverse();
+        } else {
+            steps.retain(|&step| step > position);
+        }
+        self.find_trace(steps, Lens::Deletion, |_| true)
     }
 
     /// The position that is `offset` key steps away, limited to the start and the end.

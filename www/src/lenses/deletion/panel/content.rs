@@ -1,4 +1,5 @@
 use super::Page;
+use super::code::Code;
 use super::details::Details;
 use super::findings::Findings;
 use super::forecast::Forecast;
@@ -70,6 +71,7 @@ pub fn DeletionPanel(props: &Props) -> Html {
     let content = match (props.state.shown_tab(), cluster.source.clone()) {
         (None, _) | (_, None) => Html::default(),
         (Some(PanelTab::Steps), _) => html! { <Steps /> },
+        (Some(PanelTab::Code), _) => html! { <Code /> },
         (Some(PanelTab::Settings), _) => html! { <Settings /> },
         (Some(PanelTab::Object), Some(source)) => match (page, selected) {
             (Page::Queue(queue), _) => {

@@ -1,6 +1,7 @@
 //! Everything around the picture of the Deletion lens: the content of its panel, the outcome line, warnings, and the
 //! summary of a large cluster.
 
+mod code;
 mod content;
 mod details;
 mod drain;

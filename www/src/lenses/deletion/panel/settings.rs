@@ -27,6 +27,7 @@ pub fn Settings() -> Html {
         .iter()
         .position(|&schedule| schedule == playback.schedule)
         .unwrap_or(0);
+    let was_reordered = use_memo((), |()| chosen > 0);
     let about = schedules[chosen].about.clone();
     let on_choose = {
         let stores = stores.clone();
@@ -40,9 +41,11 @@ pub fn Settings() -> Html {
                 <input type="checkbox" checked={playback.shows_all_steps()} disabled={playback.schedule == Schedule::Manual} onclick={all_steps} />
                 <span>{tr!(lang, playback_all_steps)}<small>{tr!(lang, playback_all_steps_about)}</small></span>
             </label>
-            <h3>{tr!(lang, schedule_title)}</h3>
-            <Segments class="page-tabs" label={tr!(lang, schedule_title)} choices={schedules} {chosen} {on_choose} />
-            <p class="hint">{about}</p>
+            <details class="rare-settings" open={*was_reordered}>
+                <summary>{tr!(lang, schedule_title)}</summary>
+                <Segments class="page-tabs" label={tr!(lang, schedule_title)} choices={schedules} {chosen} {on_choose} />
+                <p class="hint">{about}</p>
+            </details>
             <details class="collector-tools">
                 <summary>{tr!(lang, advanced_collector)}</summary>
                 <CollectorMetrics />

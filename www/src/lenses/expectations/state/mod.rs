@@ -1,6 +1,7 @@
 //! The lens's logic, without Yew.
 
 mod comparison;
+mod lines;
 mod menu_action;
 mod navigation;
 mod source;

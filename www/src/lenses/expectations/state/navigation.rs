@@ -7,6 +7,7 @@ use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{HistoryError, World};
 use kubeloupe_engine::Session;
 use kubeloupe_engine::document::{Performance, RunMoment};
+use kubeloupe_engine::lenses::code::TracedLine;
 use kubeloupe_engine::lenses::expectations::{Recording, Scene, comparison_steps, waypoints};
 use kubeloupe_formats::text::Lang;
 
@@ -28,6 +29,8 @@ pub struct Motion {
     pub start: Option<Vec<Scene>>,
     /// Positions with their scenes. It is never empty.
     pub waypoints: Vec<(usize, Vec<Scene>)>,
+    /// The line of the last step at which the user has stopped in the Code tab, and the first run's scene before it.
+    pub line: Option<(TracedLine, Scene)>,
 }
 
 impl Motion {
@@ -35,6 +38,7 @@ impl Motion {
         Motion {
             start: None,
             waypoints: vec![waypoint(session)],
+            line: None,
         }
     }
 
@@ -133,7 +137,12 @@ impl Comparison {
             self.session.seek(position)?;
             waypoints.push(waypoint(&self.session));
         }
-        self.motion = Motion { start, waypoints }.into();
+        self.motion = Motion {
+            start,
+            waypoints,
+            line: None,
+        }
+        .into();
         if let Target::Position(_) | Target::Surplus = target {
             self.moment = self.session.moment();
         }

@@ -7,6 +7,7 @@ use crate::state::{ClusterDocument, NodeOptions, NodeSettings, Plan, Start};
 use crate::store::{DocumentStore, OpenDocument};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::{Operation, RunMoment, SkippedAction, UserAction};
+use kubeloupe_engine::lenses::code::TracedLine;
 use kubeloupe_engine::lenses::nodes::{WorkloadResult, run_end};
 use kubeloupe_formats::scenario::Until;
 use kubeloupe_formats::text::Lang;
@@ -34,6 +35,8 @@ pub struct NodesState {
     pub jumps: u32,
     /// Where the last step forward started, unless the shown time has jumped since.
     pub stepped_from: Option<Time>,
+    /// The line of the shown time's code at which the user has stopped in the Code tab.
+    pub line: Option<TracedLine>,
     /// The run up to the latest command.
     pub shown_run: Rc<RefCell<Option<ShownRun>>>,
     pub table: TableState,
@@ -64,6 +67,7 @@ impl NodesState {
             skipped: Vec::new(),
             jumps: 0,
             stepped_from: None,
+            line: None,
             shown_run: Rc::default(),
             table: TableState::default(),
             cursor: store.moment().time,

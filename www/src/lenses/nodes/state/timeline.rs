@@ -4,6 +4,8 @@ use super::NodesState;
 use crate::ui::Move;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_engine::document::RunMoment;
+use kubeloupe_engine::lenses::code::{LineMove, Trace, TracedLine};
+use std::rc::Rc;
 use tiny_sort::stable::sort;
 
 /// The virtual time between two positions. The element's `step` event and `seek` method use this unit.
@@ -48,6 +50,7 @@ impl NodesState {
 
     pub(super) fn seek(&mut self, time: Time) {
         (self.cursor, self.stepped_from, self.awaits_step) = (time, None, false);
+        self.line = None;
         self.moment = if time == Time::START {
             RunMoment::START
         } else {
@@ -67,9 +70,56 @@ impl NodesState {
                 let previous = self.key_times().into_iter().rfind(|time| *time < self.cursor());
                 self.seek(previous.unwrap_or_default());
             }
+            Move::Next if self.is_within_key_step() => self.line = None,
             Move::Next => self.step_forward(),
             Move::End => self.seek(self.until()),
             Move::To(position) => self.seek(Time(TICK.0.saturating_mul(position as i64))),
+        }
+    }
+
+    /// The code that has run at the shown time, with its exact time.
+    pub fn shown_code(&self) -> Option<(Time, Rc<Trace>)> {
+        self.report(self.options().side)?.code.at(self.cursor()).cloned()
+    }
+
+    /// The line at which the user has stopped, unless it belongs to an earlier run or another time.
+    pub fn shown_line(&self) -> Option<(Time, &TracedLine)> {
+        let ((time, trace), line) = (self.shown_code()?, self.line.as_ref()?);
+        Rc::ptr_eq(&trace, &line.trace).then_some((time, line))
+    }
+
+    fn is_within_key_step(&self) -> bool {
+        self.shown_line().is_some_and(|(_, line)| line.is_before_result())
+            && self.key_times().contains(&self.cursor())
+    }
+
+    /// Moves to another line, which can be at another time. After the last one, it acts like Next.
+    pub fn move_line(&mut self, to: LineMove) {
+        let (shown, index) = (self.shown_code(), self.shown_line().map(|(_, line)| line.index));
+        self.jumps += 1;
+        if let Some((_, trace)) = &shown
+            && let Some(index) = trace.moved(index, to)
+        {
+            let trace = trace.clone();
+            self.line = Some(TracedLine { trace, index });
+            return;
+        }
+        let time = shown.map_or(self.cursor(), |shown| shown.0);
+        let adjacent = self.report(self.options().side).and_then(|report| {
+            let entry = if to == LineMove::Back {
+                report.code.before(time)
+            } else {
+                report.code.after(time)
+            };
+            entry.filter(|entry| entry.0 <= self.until()).cloned()
+        });
+        match adjacent {
+            Some((time, trace)) => {
+                self.seek(time);
+                self.line = Some(TracedLine::entered(trace, to));
+            }
+            None if to == LineMove::Back => self.go(Move::Back),
+            None => self.step_forward(),
         }
     }
 

@@ -1,6 +1,7 @@
 //! Tests of the workspace, and their helpers.
 
 mod captions;
+mod code;
 mod collector;
 mod fixes;
 mod forecasts;

@@ -69,7 +69,7 @@ fn picture_of(
         roots: &[uid],
         target: is_deleted.then_some(uid),
         effects: &effects(&source.catalog, &outcomes).unwrap_or_default(),
-        rank: None,
+        ..Scope::default()
     };
     (
         draw(

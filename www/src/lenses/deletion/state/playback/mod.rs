@@ -1,6 +1,7 @@
 //! Plays the open document.
 
 mod interventions;
+mod lines;
 mod simulation;
 
 use super::forecast::ForecastStore;
@@ -12,6 +13,7 @@ use crate::ui::{JobSlot, Move, StepCommand, StepTarget};
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_engine::document::RunMoment;
 use kubeloupe_engine::document::SkippedAction;
+use kubeloupe_engine::lenses::code::TracedLine;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -21,7 +23,9 @@ pub struct PlaybackState {
     pub frame: Option<Rc<Frame>>,
     /// If a moment within the shown step is shown, the number of its requests that have been sent.
     pub request_count: Option<usize>,
-    /// Whether the user chose to stop at every step instead of only at key steps.
+    /// The line of that step at which the user has stopped in the Code tab.
+    pub line: Option<TracedLine>,
+    /// Whether the user chose to stop at every step that is drawn, instead of only at key steps.
     pub all_steps: bool,
     pub schedule: Schedule,
     /// Whether the user has done anything that the forecast does not cover.
@@ -33,6 +37,15 @@ impl PlaybackState {
     /// Whether playback stops at every step. With a manual schedule, it always does.
     pub fn shows_all_steps(&self) -> bool {
         self.all_steps || self.schedule == Schedule::Manual
+    }
+
+    /// If a moment within the shown step is shown, the number of its effects that have happened.
+    pub fn effect_count(&self) -> Option<usize> {
+        let at_request = || Some(self.frame.as_ref()?.effect_count_after(self.request_count?));
+        self.line
+            .as_ref()
+            .map(|line| line.visit().effect_count)
+            .or_else(at_request)
     }
 
     /// Whether the initial state is shown, so that the user can draw.
@@ -61,6 +74,8 @@ pub struct PlaybackStore {
     revision: Cell<u64>,
     /// Whether the run was started by playing the previewed deletion.
     plays_preview: Cell<bool>,
+    /// Whether the run that is being simulated was started in the Code tab.
+    starts_at_first_line: Cell<bool>,
     /// The position and request count before a reload, until the user moves.
     pub restored_request: Cell<Option<(usize, usize)>>,
 }
@@ -71,6 +86,7 @@ impl PlaybackStore {
             state: Observable::new(PlaybackState {
                 frame: None,
                 request_count: None,
+                line: None,
                 all_steps: false,
                 schedule: Schedule::Fair,
                 has_acted: false,
@@ -87,6 +103,7 @@ impl PlaybackStore {
             destination: Cell::default(),
             revision: Cell::new(0),
             plays_preview: Cell::new(false),
+            starts_at_first_line: Cell::new(false),
             restored_request: Cell::new(None),
         }
     }
@@ -110,11 +127,26 @@ impl PlaybackStore {
         }
         let moved_by = |offset: isize| {
             let framing = self.shell.state().framing(self.forecast.state().played_file());
-            let key_step = self.run(|run| run.visible_key_position(offset, &framing));
-            key_step
-                .filter(|_| !self.state().shows_all_steps())
-                .unwrap_or(self.position().saturating_add_signed(offset))
+            let state = self.state();
+            let position = self.run(|run| match (state.schedule, state.all_steps) {
+                (Schedule::Manual, _) => run.position().saturating_add_signed(offset),
+                (_, true) => run.drawn_position(offset),
+                (_, false) => run.visible_key_position(offset, &framing),
+            });
+            position.unwrap_or(0)
         };
+        // From an earlier line of a step at which playback stops, Next first completes that step.
+        let is_unfinished = self
+            .state()
+            .line
+            .as_ref()
+            .is_some_and(TracedLine::is_before_result);
+        if to == Move::Next
+            && is_unfinished
+            && (self.state().shows_all_steps() || self.run(|run| run.is_at_key_step()) == Some(true))
+        {
+            return self.set_line(None);
+        }
         // The steps of an element are whole steps, each with its event.
         let orphan_stops = || {
             let frame = self.state().frame.clone().filter(|_| self.shell.host.is_page());
@@ -154,7 +186,8 @@ impl PlaybackStore {
 
     fn set_request_count(&self, count: Option<usize>) {
         self.restored_request.take();
-        self.state.update(|state| state.request_count = count);
+        self.state
+            .update(|state| (state.request_count, state.line) = (count, None));
     }
 
     /// Gives access to the run at the shown step. `read` may seek; the position is restored afterwards.
@@ -212,7 +245,13 @@ impl PlaybackStore {
         self.plays_preview.set(false);
         self.pause();
         self.state.update(|state| {
-            (state.frame, state.request_count, state.has_acted, state.skipped) = Default::default()
+            (
+                state.frame,
+                state.request_count,
+                state.line,
+                state.has_acted,
+                state.skipped,
+            ) = Default::default()
         });
         self.workspace.write(Workspace::end_run);
     }
@@ -234,6 +273,9 @@ impl PlaybackStore {
 
     /// Moves to a position, in every lens.
     fn show(&self, position: usize, stepped_from: Option<usize>) {
+        if self.state().line.is_some() {
+            self.state.update(|state| state.line = None);
+        }
         self.display(position, stepped_from);
         if let Some(moment) = self.run(|run| run.moment()) {
             self.moment.set(moment);
@@ -254,9 +296,12 @@ impl PlaybackStore {
             .workspace
             .write(|workspace| workspace.show(position, stepped_from, revision))
         {
-            Some(Ok(frame)) => self
-                .state
-                .update(|state| (state.frame, state.request_count) = (frame.map(Rc::new), request_count)),
+            Some(Ok(frame)) => {
+                let line = self.line_at(position);
+                self.state.update(|state| {
+                    (state.frame, state.request_count, state.line) = (frame.map(Rc::new), request_count, line)
+                });
+            }
             Some(Err(error)) => self.report(error),
             None => {}
         }

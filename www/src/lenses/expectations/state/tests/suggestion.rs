@@ -4,6 +4,7 @@ use super::*;
 use crate::cluster::Sample;
 use crate::lenses::deletion::model::read_state;
 use kubeloupe_engine::document::Operation;
+use kubeloupe_engine::lenses::code::LineMove;
 use kubeloupe_engine::lenses::expectations::{comparison_steps, outcome};
 use kubeloupe_figures::figure::{ExpectationsPicture, Viewport};
 use serde_json::{Value, json};
@@ -186,4 +187,31 @@ fn plus_on_an_old_replica_set_adds_to_the_replicas_of_its_deployment() {
         lens.scale("web-1", |count| count + 1),
         Some(MenuAction::ScaleDeployment("web".into(), 3))
     );
+}
+
+#[test]
+fn lines_lead_from_the_creations_to_the_sync_that_waits() {
+    let mut lens = Compared::new(first_sample(35));
+    suggest(&mut lens);
+    lens.seek(0, false).unwrap();
+    let mut lines = Vec::new();
+    while lens.move_line(LineMove::Forward).unwrap() {
+        lines.push(lens.motion.line.as_ref().unwrap().0.visit().line.id);
+    }
+    let last = |id| lines.iter().rposition(|&line| line == id).unwrap();
+    assert!(
+        [
+            "manage-expect-add",
+            "manage-create",
+            "sync-waiting",
+            "sync-fulfilled"
+        ]
+        .map(last)
+        .is_sorted()
+    );
+    let mut back_count = 0;
+    while lens.move_line(LineMove::Back).unwrap() {
+        back_count += 1;
+    }
+    assert_eq!(back_count + 1, lines.len());
 }

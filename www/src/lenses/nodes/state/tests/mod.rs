@@ -1,5 +1,6 @@
 mod building;
 mod captions;
+mod code;
 mod dumps;
 mod editing;
 mod releases;
