@@ -562,3 +562,15 @@ fn the_hash_view_refuses_code() {
     let error = Script::read(source(&lesson), None).err().unwrap().to_string();
     assert!(error.contains("`code`"), "{error}");
 }
+
+#[test]
+fn a_generated_step_shows_the_code_of_its_own_command() {
+    let figure = "tree: |
+  Deployment/billing replicas=2
+    ConfigMap/rates
+steps:
+  - { kubectl: kubectl delete deploy billing --cascade=orphan, at: removed Deployment default/billing, say: a }
+  - { kubectl: kubectl delete cm rates, code: true }";
+    let file = compile(figure, "en").to_string();
+    assert!(file.contains("object = the stored object cm/rates"));
+}

@@ -13,7 +13,11 @@ const lineIs = (page, text) => shows(lens(page), '.code-lines [aria-current="ste
 const captionSays = (page, text) => shows(dock(page), ".dock-caption", text);
 
 async function openMenu(page) {
-  await lens(page).locator(".picture").getByRole("button", { name: /^(Garbage collector|Node lifecycle|ReplicaSet controller)/ }).first().click();
+  await lens(page)
+    .locator(".picture")
+    .getByRole("button", { name: /^(Garbage collector|Node lifecycle|ReplicaSet controller)/ })
+    .first()
+    .click();
   return page.getByRole("menuitem");
 }
 
@@ -42,7 +46,10 @@ test("the collector is stepped line by line, and a line opens its rule", async (
   await shows(page, ".sheet", "GC-17");
   await page.keyboard.press("Escape");
   await setVersion(page, "1.34");
-  await eventuallyEqual(async () => /\/release-1\.34\/.*\.go$/.test(await tab.getByRole("link").getAttribute("href")), true);
+  await eventuallyEqual(
+    async () => /\/release-1\.34\/.*\.go$/.test(await tab.getByRole("link").getAttribute("href")),
+    true,
+  );
 });
 
 test("the collector's menu shows its graph with a virtual node, and restarts it", async (t) => {

@@ -190,7 +190,8 @@ test("Settings changes the size and order of steps", async (t) => {
   const settings = await openTab(page, "Settings");
   await settings.getByLabel("All steps").check();
   await click(page.locator(".dock"), "Next");
-  await atStep(page, 2);
+  await shows(page, ".dock-caption", "graphChanges");
+  await settings.getByText("Step order", { exact: true }).click();
   await choose(settings, "Manual");
   const step = Number(await page.locator(".dock").getAttribute("data-step"));
   await assertAccessible(page);

@@ -84,6 +84,7 @@ test("Settings changes faults and flags, and compares two runs", async (t) => {
   await openTab(page, "Settings");
   await button(lens, 'Remove "You fail zone-b" at 11 s').click();
   await outcomeIs(lens, "3 Pods evicted from zone-c");
+  await lens.getByText("Rare faults and orders").click();
   await lens.getByText("Add a fault at any time").click();
   await lens.getByRole("spinbutton", { name: "Nodes", exact: true }).fill("2");
   await lens.getByLabel("Start time").fill("20");

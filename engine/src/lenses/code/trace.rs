@@ -218,9 +218,12 @@ impl Visit {
     fn is_eventful(&self) -> bool {
         // A ReplicaSet's status and its retries only follow from what the sync has decided.
         let is_sync = self.listing.actor == Actor::ReplicaSetController;
-        self.line.id != "sync-status"
-            && (self.effects.iter())
-                .any(|effect| is_change(effect) && !(is_sync && matches!(effect, Effect::Enqueued { .. })))
+        let is_result = |effect: &Effect| match effect {
+            Effect::Written { .. } => self.listing.actor == Actor::ApiServer,
+            Effect::Enqueued { .. } => !is_sync,
+            _ => is_change(effect),
+        };
+        self.line.id != "sync-status" && self.effects.iter().any(is_result)
     }
 }
 

@@ -205,7 +205,7 @@ pub fn describe_idle_collector(world: &World, lang: Lang) -> String {
     let states = queues.into_iter().filter_map(|(queue, name)| {
         let queue = world.gc().queue(queue)?;
         let states = [
-            (queue.processing().len() > 0, "request"),
+            (!queue.processing().is_empty(), "request"),
             (!queue.is_empty(), "item"),
             (queue.delayed().next().is_some(), "back-off"),
         ];

@@ -107,6 +107,7 @@ pub(super) fn during_step(model: &Model, before: &State, after: &State, effects:
             Effect::Written { after: object, .. } => {
                 if let Some(entity) = model.entity_index(object.meta.uid) {
                     state.objects[entity] = after.objects[entity].clone();
+                    state.memory = after.memory.clone();
                 }
             }
             Effect::Enqueued {

@@ -28,7 +28,7 @@ fn all_steps_skips_the_clock_and_what_is_hidden() {
         stops.push(next);
     }
     let run = workspace.run().unwrap();
-    let is_clock = |stop: &&usize| matches!(run.action(**stop - 1), Some(Action::Advance { .. }));
+    let is_clock = |stop: &&usize| matches!(run.action(**stop - 1), Some(Action::Advance));
     assert_eq!(stops[1..stops.len() - 1].iter().find(is_clock), None);
     println!("{} of {length} steps", stops.len() - 1);
     assert!(stops.len() <= 41 && length > 160, "{} of {length}", stops.len());
