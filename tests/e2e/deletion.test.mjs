@@ -48,7 +48,7 @@ test("the outcome opens the policies side by side, and follows the chosen one", 
   await choose(forecast, /^Background/);
 
   await click(await openDetails(page, "api"), "Add to the deletion");
-  await hasOutcome(page, "6 deleted, 1 will be stuck");
+  await hasOutcome(page, "17 deleted, 1 will be stuck");
 
   await click(forecast, "Do not delete Deployment shop/api");
   await hasOutcome(page, DEFAULT_OUTCOME);
@@ -66,7 +66,7 @@ test("the object list is searched, filtered and used by keyboard", async (t) => 
   const page = await openDeletion(browser, t, { colorScheme: "dark" });
   await hasOutcome(page, DEFAULT_OUTCOME);
   await page.keyboard.press("/");
-  await eventuallyEqual(async () => (await names(page)).slice(-4), ["api", "token", "default", "shop"]);
+  await eventuallyEqual(async () => (await names(page)).slice(-3), ["token", "default", "shop"]);
   await shows(page, ".object-row", /ConfigMap shared.*loses an owner/);
   await assertAccessible(page);
   const field = page.getByRole("combobox", { name: /^Search objects/ });
@@ -190,7 +190,7 @@ test("Settings changes the size and order of steps", async (t) => {
   const settings = await openTab(page, "Settings");
   await settings.getByLabel("All steps").check();
   await click(page.locator(".dock"), "Next");
-  await shows(page, ".dock-caption", "graphChanges");
+  await shows(page, ".dock-caption", "receives a watch event");
   await settings.getByText("Step order", { exact: true }).click();
   await choose(settings, "Manual");
   const step = Number(await page.locator(".dock").getAttribute("data-step"));

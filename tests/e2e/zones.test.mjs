@@ -8,7 +8,7 @@ import { makeFigure } from "./helpers/editor.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { button, outcomeIs } from "./helpers/nodes.mjs";
 import { openDeletion, openTab } from "./helpers/panel.mjs";
-import { next, objectCount, openFiles, openPasted } from "./helpers/shell.mjs";
+import { objectCount, openFiles, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 
@@ -149,12 +149,14 @@ test("a dump without Nodes says why it is a dump, and how to include them", asyn
 
 test("Nodes offers to start over after the sample's deletion, and a figure keeps the zones", async (t) => {
   const page = await openDeletion(browser, t);
-  await next(page);
+  const prompt = page.getByRole("textbox", { name: "Simulated kubectl command" });
+  await prompt.fill("kubectl delete deploy web api -n shop");
+  await prompt.press("Enter");
   await finish(page);
   const lens = await show(page, "nodes");
   await lens.getByText("Press Next to start over and fail zone-a").waitFor();
   await button(lens, "Next").click();
-  await outcomeIs(lens, "1 workload stayed up");
+  await outcomeIs(lens, "2 workloads stayed up");
   await makeFigure(page);
   await page.locator(".picture text:visible", { hasText: "zone-c" }).first().waitFor();
 });
