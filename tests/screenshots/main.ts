@@ -51,7 +51,7 @@ const SCENES: Record<string, (page: Page) => Promise<void>> = {
 async function capture(page: Page, viewport: ViewportSize): Promise<Buffer> {
   const session = await page.context().newCDPSession(page);
   const clip = { x: 0, y: 0, ...viewport, scale: 1.5 };
-  const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: 70, clip });
+  const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: 55, clip });
   return Buffer.from(data, "base64");
 }
 
