@@ -564,13 +564,18 @@ fn the_hash_view_refuses_code() {
 }
 
 #[test]
-fn a_generated_step_shows_the_code_of_its_own_command() {
-    let figure = "tree: |
-  Deployment/billing replicas=2
-    ConfigMap/rates
-steps:
-  - { kubectl: kubectl delete deploy billing --cascade=orphan, at: removed Deployment default/billing, say: a }
-  - { kubectl: kubectl delete cm rates, code: true }";
+fn a_generated_step_shows_the_code_of_its_picture() {
+    let figure = "tree: ConfigMap/rates\nsteps: [{ kubectl: kubectl delete cm rates, code: true }]";
     let file = compile(figure, "en").to_string();
-    assert!(file.contains("object = the stored object cm/rates"));
+    assert!(file.contains("event = next in graphChanges cm/rates"));
+}
+
+#[test]
+fn a_users_deletion_is_marked_at_the_write() {
+    let (_, trace) = traces(&mut play_text(SHARED), Lens::Deletion)
+        .into_iter()
+        .find(|(_, trace)| trace.visits[0].listing.name == "Delete")
+        .unwrap();
+    assert!(trace.is_eventful());
+    assert_eq!(trace.visits[trace.main_index()].line.id, "delete-remove");
 }

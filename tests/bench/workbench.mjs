@@ -7,7 +7,7 @@ import { launch } from "../e2e/helpers/browser.mjs";
 import { finish } from "../e2e/helpers/deletion-stage.mjs";
 import { button } from "../e2e/helpers/editor.mjs";
 import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
-import { chooseSource, idle, next, objectCount, openPasted } from "../e2e/helpers/shell.mjs";
+import { chooseSource, idle, objectCount, openPasted } from "../e2e/helpers/shell.mjs";
 
 const APP = `${process.argv[2] ?? fileURLToPath(new URL("../../dist/app", import.meta.url))}/`;
 const LENSES = ["deletion", "nodes", "expectations"];
@@ -104,7 +104,8 @@ async function measureSample(page, lens) {
   await idle(page);
   await page.locator(`.lenses a[href="#/${lens}"]`).click();
   await page.waitForTimeout(1000);
-  await next(page);
+  await page.locator(`${SHOWN} .dock .primary`).click();
+  await page.waitForTimeout(1000);
   await measureLines(page, lens, "the first sample");
 }
 
