@@ -564,10 +564,15 @@ fn the_hash_view_refuses_code() {
 }
 
 #[test]
-fn a_generated_step_shows_the_code_of_its_picture() {
-    let figure = "tree: ConfigMap/rates\nsteps: [{ kubectl: kubectl delete cm rates, code: true }]";
+fn a_generated_step_shows_the_code_that_its_caption_describes() {
+    let figure = "tree: |
+  Deployment/billing replicas=2
+    ConfigMap/rates
+steps:
+  - { kubectl: kubectl delete deploy billing --cascade=orphan, at: removed Deployment default/billing, say: a }
+  - { kubectl: kubectl delete cm rates, code: true }";
     let file = compile(figure, "en").to_string();
-    assert!(file.contains("event = next in graphChanges cm/rates"));
+    assert!(file.contains("object = the stored object cm/rates"));
 }
 
 #[test]

@@ -106,3 +106,13 @@ test("the row of a budget that blocks a drain offers a fix", async (t) => {
   await page.getByRole("menuitem", { name: /^Allow one eviction/ }).click();
   await shows(await openTab(page, "Steps"), "li", "The drain evicts");
 });
+
+test("on a phone, Show its code replaces the prompt's log", async (t) => {
+  const page = await openDeletion(browser, t, { viewport: { width: 390, height: 844 } });
+  const prompt = dock(page).getByRole("textbox", { name: "Simulated kubectl command" });
+  await prompt.fill("kubectl delete deploy web -n shop");
+  await prompt.press("Enter");
+  await shows(page, ".prompt-entry", "deleted");
+  await (await openMenu(page)).filter({ hasText: "Show its code" }).click();
+  await lineIs(page, "remove it from storage");
+});

@@ -107,7 +107,7 @@ test("the gate throttles a failed zone, and closes for three of its nodes", asyn
   await choose("Fail some nodes…");
   await page.getByRole("spinbutton").fill("3");
   await choose("Apply", "zone-a-01 is tainted");
-  await sees("It wins a race");
+  await caption("It wins a race");
   await choose("zone-a stops tainting", "The run ends");
   await sees("short of Pods for 5 min 52 s");
 });

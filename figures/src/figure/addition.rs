@@ -1,4 +1,4 @@
-//! Puts a second picture below that of a story's view.
+//! Adds a second picture to that of a story's view.
 
 use super::painter::Painter;
 use super::pins::PinnedField;
@@ -10,6 +10,15 @@ use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
 pub(super) trait Addition {
+    /// The viewport that remains for the view's own picture.
+    fn remaining_viewport(&self, viewport: Viewport) -> Viewport;
+
+    /// Enlarges the view's drawing, and adds the state at a position and time.
+    fn extend(&self, drawing: &mut Drawing, moment: (usize, Time), viewport: Viewport, lang: Lang);
+}
+
+/// An addition that stands below the view's picture.
+pub(super) trait Footer {
     fn height(&self, viewport: Viewport) -> f64;
 
     /// Draws the state at a position and time into `area`.
@@ -30,20 +39,20 @@ impl Story {
     }
 }
 
-impl StackedPainter {
+impl<F: Footer> Addition for F {
     fn remaining_viewport(&self, viewport: Viewport) -> Viewport {
         Viewport {
             height: viewport
                 .height
-                .map(|height| (height - self.addition.height(viewport)).max(0.0)),
+                .map(|height| (height - self.height(viewport)).max(0.0)),
             ..viewport
         }
     }
 
     fn extend(&self, drawing: &mut Drawing, moment: (usize, Time), viewport: Viewport, lang: Lang) {
-        let area = Rect::new(0.0, drawing.height, drawing.width, self.addition.height(viewport));
+        let area = Rect::new(0.0, drawing.height, drawing.width, self.height(viewport));
         drawing.height = area.bottom().ceil();
-        self.addition.draw(drawing, area, moment, viewport, lang);
+        self.draw(drawing, area, moment, viewport, lang);
     }
 }
 
@@ -51,8 +60,9 @@ impl Painter for StackedPainter {
     fn draw(&self, index: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing {
         let mut drawing = self
             .view
-            .draw(index, event, self.remaining_viewport(viewport), lang);
-        self.extend(&mut drawing, (event.position, event.time), viewport, lang);
+            .draw(index, event, self.addition.remaining_viewport(viewport), lang);
+        self.addition
+            .extend(&mut drawing, (event.position, event.time), viewport, lang);
         drawing
     }
 
@@ -65,10 +75,15 @@ impl Painter for StackedPainter {
         lang: Lang,
     ) {
         let mut own = Clip::default();
-        self.view
-            .animate(&mut own, events, span, self.remaining_viewport(viewport), lang);
+        self.view.animate(
+            &mut own,
+            events,
+            span,
+            self.addition.remaining_viewport(viewport),
+            lang,
+        );
         clip.append_edited(&own, &|drawing, keyframe| {
-            self.extend(
+            self.addition.extend(
                 drawing,
                 (keyframe.position, Time((keyframe.seconds * 1e9).round() as i64)),
                 viewport,

@@ -1,14 +1,13 @@
 //! Puts the listing of the code that has just run beside the picture of a story's view, or below a narrow one.
 
-use super::painter::Painter;
+use super::addition::Addition;
 use super::{Story, Viewport, Width};
 use crate::picture::symbols::{centred_line, darken, draw_actor};
-use crate::picture::{Clip, Drawing, Ink, MONO_WIDTH, Pen, Rect, fit, text_width};
+use crate::picture::{Drawing, Ink, MONO_WIDTH, Pen, Rect, fit, text_width};
+use kubeloupe_core::object::Time;
 use kubeloupe_engine::lenses::code::{CodeView, Progress, Row, Tone, Trace};
-use kubeloupe_engine::lenses::events::KeyEvent;
 use kubeloupe_engine::{Run, budget};
 use kubeloupe_formats::text::Lang;
-use std::rc::Rc;
 
 const GAP: f64 = 8.0;
 const PADDING: f64 = 10.0;
@@ -16,8 +15,7 @@ const TITLE_HEIGHT: f64 = 32.0;
 /// The least and the greatest width of a listing beside the picture.
 const WIDTHS: (f64, f64) = (336.0, 460.0);
 
-struct CodePainter {
-    view: Rc<dyn Painter>,
+struct CodePanel {
     /// The listing in each language.
     listings: [CodeView; 2],
     /// The position from which its lines have run.
@@ -44,8 +42,7 @@ impl Story {
             });
         }
         let (cluster, switches) = (run.world().cluster(), run.world().config().switches());
-        self.painter = Rc::new(CodePainter {
-            view: self.painter.clone(),
+        self.add(CodePanel {
             listings: Lang::ALL.map(|lang| match &latest {
                 Some(trace) => trace.view(None, cluster, lang),
                 None => CodeView::idle(self.lens(), cluster, switches, lang),
@@ -57,21 +54,19 @@ impl Story {
     }
 }
 
-/// The viewport that remains for the picture.
-fn picture_viewport(viewport: Viewport) -> Viewport {
-    if viewport.width < Width::Narrow.pixels() + GAP + WIDTHS.0 {
-        return viewport;
+impl Addition for CodePanel {
+    fn remaining_viewport(&self, viewport: Viewport) -> Viewport {
+        if viewport.width < Width::Narrow.pixels() + GAP + WIDTHS.0 {
+            return viewport;
+        }
+        let listing_width = (0.46 * viewport.width).clamp(WIDTHS.0, WIDTHS.1).floor();
+        Viewport {
+            width: viewport.width - GAP - listing_width,
+            ..viewport
+        }
     }
-    let listing_width = (0.46 * viewport.width).clamp(WIDTHS.0, WIDTHS.1).floor();
-    Viewport {
-        width: viewport.width - GAP - listing_width,
-        ..viewport
-    }
-}
 
-impl CodePainter {
-    /// Adds the listing to a drawing of the state at `position`.
-    fn extend(&self, drawing: &mut Drawing, position: usize, viewport: Viewport, lang: Lang) {
+    fn extend(&self, drawing: &mut Drawing, (position, _): (usize, Time), viewport: Viewport, lang: Lang) {
         let (listing, first) = (&self.listings[lang as usize], drawing.groups.len());
         let (x, top) = if drawing.width < viewport.width {
             (drawing.width + GAP, 1.0)
@@ -193,37 +188,5 @@ impl<'a> RowLayout<'a> {
             lines.push((0.0, String::new()));
         }
         RowLayout { row, lines, value }
-    }
-}
-
-impl Painter for CodePainter {
-    fn draw(&self, index: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing {
-        let mut drawing = self.view.draw(index, event, picture_viewport(viewport), lang);
-        self.extend(&mut drawing, event.position, viewport, lang);
-        drawing
-    }
-
-    fn animate(
-        &self,
-        clip: &mut Clip,
-        events: &[KeyEvent],
-        span: (usize, usize),
-        viewport: Viewport,
-        lang: Lang,
-    ) {
-        let mut own = Clip::default();
-        self.view
-            .animate(&mut own, events, span, picture_viewport(viewport), lang);
-        clip.append_edited(&own, &|drawing, keyframe| {
-            self.extend(drawing, keyframe.position, viewport, lang)
-        });
-    }
-
-    fn key_frames(&self, events: &[KeyEvent]) -> Vec<usize> {
-        self.view.key_frames(events)
-    }
-
-    fn is_stop(&self, event: &KeyEvent) -> bool {
-        self.view.is_stop(event)
     }
 }

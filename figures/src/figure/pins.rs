@@ -1,6 +1,6 @@
 //! Fields of objects that a step pins to its picture.
 
-use super::addition::Addition;
+use super::addition::Footer;
 use super::samples::Selection;
 use super::{Detail, Story, Viewport};
 use crate::picture::symbols::{BoxMetrics, ObjectSymbol, centred_line};
@@ -333,7 +333,7 @@ impl PinnedObjects {
     }
 }
 
-impl Addition for PinnedObjects {
+impl Footer for PinnedObjects {
     fn height(&self, viewport: Viewport) -> f64 {
         self.objects.len().div_ceil(self.column_count(viewport)) as f64 * self.size.height + 2.0
     }

@@ -22,7 +22,7 @@ const SIDE_PANEL_WIDTH: f64 = 860.0;
 impl Slider {
     fn drawn_cursor(&self, value: &SliderValue, scene: &Scene) -> Result<Cursor, LessonError> {
         let mut cursor = self.cursor(value)?.clone();
-        scene.additions.apply(&scene.field, &mut cursor)?;
+        scene.additions.apply(&scene.field, &mut cursor, None)?;
         Ok(cursor)
     }
 

@@ -120,7 +120,7 @@ code_line =
         [disruption-leaves] if wereDown:
         [disruption-restart] restart every node's grace period
         [disruption-zone] for each changed zone (all, if wereDown):
-        [disruption-partial] if it is in PartialDisruption:
+        [disruption-partial] if its state is partial:
         [disruption-size] size = its number of counted nodes
         [disruption-large] if size > the large-zone limit:
         [disruption-slow] rate = the secondary rate
@@ -205,6 +205,7 @@ code_word =
        *[other] { $word }
     }
 code_outstanding = { $add } to create, { $del } to delete
+code_answer = { $answer } ({ $value })
 code_rate = { $rate }/s
 code_more = { $values }, and { $count } more
 code_call = { $function } for { $subject }

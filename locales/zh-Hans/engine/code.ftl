@@ -120,7 +120,7 @@ code_line =
         [disruption-leaves] 如果 wereDown：
         [disruption-restart] 重新开始每个节点的宽限期
         [disruption-zone] 对每个状态有变的可用区（若 wereDown 则为全部）：
-        [disruption-partial] 如果它处于 PartialDisruption：
+        [disruption-partial] 如果它处于部分中断状态：
         [disruption-size] size = 其中被计入的节点数
         [disruption-large] 如果 size > 大型可用区阈值：
         [disruption-slow] rate = 次级速率
@@ -205,6 +205,7 @@ code_word =
        *[other] { $word }
     }
 code_outstanding = 待创建 { $add }，待删除 { $del }
+code_answer = { $answer }（{ $value }）
 code_rate = 每秒 { $rate }
 code_more = { $values }，另有 { $count } 个
 code_call = 处理 { $subject } 的 { $function }

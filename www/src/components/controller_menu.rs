@@ -2,6 +2,8 @@ use crate::store::use_stores;
 use crate::ui::{Menu, MenuItem, PanelState, PanelTab, use_lang};
 use kubeloupe_figures::picture::Rect;
 use serde_json::{Value, json};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -20,13 +22,18 @@ pub struct Props {
 /// The menu on a controller's panel.
 #[component]
 pub fn ControllerMenu(props: &Props) -> Html {
-    let (lang, stores) = (use_lang(), use_stores());
-    let on_tab = Callback::from(move |tab| stores.shell.set_panel(PanelState::open(tab)));
+    let (lang, stores, marker) = (use_lang(), use_stores(), use_node_ref());
+    let node = marker.clone();
+    let on_tab = Callback::from(move |tab| {
+        close_prompt_log(&node);
+        stores.shell.set_panel(PanelState::open(tab));
+    });
     let restart = props
         .on_restart
         .reform(|()| json!({ "fault": { "restartControllers": {} } }));
     html! {
         <Menu label={&props.label} anchor={props.anchor} on_close={&props.on_close}>
+            <span ref={marker} hidden=true></span>
             <MenuItem label={tr!(lang, controller_restart)} detail={html! { {tr!(lang, controller_restart_help)} }} on_select={restart} />
             <MenuItem label={tr!(lang, controller_show_code)} on_select={on_tab.reform(|()| PanelTab::Code)} />
             <MenuItem label={tr!(lang, panel_settings)} on_select={on_tab.reform(|()| PanelTab::Settings)} />
@@ -36,4 +43,14 @@ pub fn ControllerMenu(props: &Props) -> Html {
             }
         </Menu>
     }
+}
+
+/// In a small window, the prompt's log takes the place of the side panel.
+fn close_prompt_log(within: &NodeRef) -> Option<()> {
+    let workspace = within.cast::<Element>()?.closest(".workspace").ok()??;
+    let button = workspace
+        .query_selector(".prompt[data-open] .prompt-close")
+        .ok()??;
+    button.unchecked_into::<HtmlElement>().click();
+    Some(())
 }

@@ -5,7 +5,7 @@ use crate::lenses::Lens;
 use crate::recorder::Recorder;
 use crate::run::Run;
 use kubeloupe_core::sim::internal::Effects;
-use kubeloupe_core::sim::{Action, HistoryError};
+use kubeloupe_core::sim::{Action, History, HistoryError};
 
 #[doc(hidden)]
 impl<R: Recorder> Run<R> {
@@ -23,44 +23,53 @@ impl<R: Recorder> Run<R> {
         lens: Lens,
         mut accepts: impl FnMut(&Trace) -> bool,
     ) -> Option<(usize, Trace)> {
-        let start = self.history_mut().position();
-        let found = positions.into_iter().find_map(|position| {
-            let trace = self.trace_at(position, lens).ok()?;
-            (!trace.is_empty() && accepts(&trace)).then_some((position, trace))
-        });
-        self.history_mut().seek(start).ok().and(found)
+        find_in(self.history_mut(), &mut positions.into_iter(), lens, &mut accepts)
     }
+}
 
-    fn trace_at(&mut self, position: usize, lens: Lens) -> Result<Trace, HistoryError> {
-        let mut trace = Trace::new(lens, self.world().config().switches());
-        for step in self.steps_of_attempt(position).into_iter().rev() {
-            let mut effects = Effects::with_lines();
-            self.history_mut().seek(step)?;
-            self.history_mut().replay_step(&mut effects)?;
-            trace.first_own = trace.visits.len();
-            trace.add_step(step + 1, &effects.take_lines(), effects.as_slice());
-        }
-        trace.condense();
-        Ok(trace)
+/// It is not generic, so that all recorders share its code.
+fn find_in(
+    history: &mut History,
+    positions: &mut dyn Iterator<Item = usize>,
+    lens: Lens,
+    accepts: &mut dyn FnMut(&Trace) -> bool,
+) -> Option<(usize, Trace)> {
+    let start = history.position();
+    let mut traces =
+        positions.filter_map(|position| Some((position, trace_at(history, position, lens).ok()?)));
+    let found = traces.find(|(_, trace)| !trace.is_empty() && accepts(trace));
+    history.seek(start).ok().and(found)
+}
+
+fn trace_at(history: &mut History, position: usize, lens: Lens) -> Result<Trace, HistoryError> {
+    let mut trace = Trace::new(lens, history.world().config().switches());
+    for step in steps_of_attempt(history, position).into_iter().rev() {
+        let mut effects = Effects::with_lines();
+        history.seek(step)?;
+        history.replay_step(&mut effects)?;
+        trace.first_own = trace.visits.len();
+        trace.add_step(step + 1, &effects.take_lines(), effects.as_slice());
     }
+    trace.condense();
+    Ok(trace)
+}
 
-    /// The number of the step that leads to `position`, and then those of its worker back to the start of the attempt.
-    fn steps_of_attempt(&self, position: usize) -> Vec<usize> {
-        let last = position.checked_sub(1);
-        let Some(&Action::Call { worker, .. }) = last.and_then(|step| self.action(step)) else {
-            return Vec::from_iter(last);
-        };
-        let mut steps = Vec::new();
-        for step in (0..position).rev() {
-            match self.action(step) {
-                Some(&Action::Call { worker: other, .. }) if other == worker => steps.push(step),
-                Some(&(Action::Attempt(other) | Action::Take(other))) if other == worker => {
-                    steps.push(step);
-                    break;
-                }
-                _ => {}
+/// The number of the step that leads to `position`, and then those of its worker back to the start of the attempt.
+fn steps_of_attempt(history: &History, position: usize) -> Vec<usize> {
+    let last = position.checked_sub(1);
+    let Some(&Action::Call { worker, .. }) = last.and_then(|step| history.action(step)) else {
+        return Vec::from_iter(last);
+    };
+    let mut steps = Vec::new();
+    for step in (0..position).rev() {
+        match history.action(step) {
+            Some(&Action::Call { worker: other, .. }) if other == worker => steps.push(step),
+            Some(&(Action::Attempt(other) | Action::Take(other))) if other == worker => {
+                steps.push(step);
+                break;
             }
+            _ => {}
         }
-        steps
     }
+    steps
 }

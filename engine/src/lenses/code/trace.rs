@@ -3,6 +3,7 @@
 use super::Listing;
 use crate::lenses::Lens;
 use kubeloupe_core::apiserver::{Cluster, Verb};
+use kubeloupe_core::controllers::node_lifecycle::ZoneState;
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::internal::{Line, LineValue};
 use kubeloupe_core::sim::{Actor, Effect, NodeEffect};
@@ -159,7 +160,12 @@ impl Trace {
     pub fn main_index(&self) -> usize {
         let own = &self.visits[self.first_own..];
         let test = || own.iter().rposition(|visit| visit.line.answer.is_some());
-        let index = own.iter().rposition(Visit::is_eventful).or_else(test);
+        let result = own
+            .iter()
+            .rposition(|visit| visit.is_eventful() && !visit.keeps_rate());
+        let index = result
+            .or_else(|| own.iter().rposition(Visit::is_eventful))
+            .or_else(test);
         self.first_own + index.unwrap_or(own.len().saturating_sub(1))
     }
 
@@ -215,6 +221,23 @@ impl TracedLine {
 }
 
 impl Visit {
+    /// Whether it gives the normal rate to a zone that was not slowed down. What happened to its nodes says more.
+    fn keeps_rate(&self) -> bool {
+        self.line.id == "disruption-normal"
+            && self.effects.iter().all(|effect| {
+                !matches!(
+                    effect,
+                    Effect::Nodes {
+                        effect: NodeEffect::ZoneChanged {
+                            from: ZoneState::PartialDisruption,
+                            ..
+                        },
+                        ..
+                    }
+                )
+            })
+    }
+
     fn is_eventful(&self) -> bool {
         // A ReplicaSet's status and its retries only follow from what the sync has decided.
         let is_sync = self.listing.actor == Actor::ReplicaSetController;

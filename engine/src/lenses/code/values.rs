@@ -4,7 +4,7 @@ use super::{Tone, Visit};
 use crate::lenses::events::{describe_queue_reason, http_method, request_detail};
 use crate::text::{format_duration, short_kind};
 use kubeloupe_core::apiserver::{Cluster, Verb};
-use kubeloupe_core::object::Name;
+use kubeloupe_core::object::{Duration, Name};
 use kubeloupe_core::sim::internal::LineValue;
 use kubeloupe_core::sim::{Effect, Item};
 use kubeloupe_formats::text::Lang;
@@ -39,7 +39,7 @@ impl Values<'_> {
                 .map(|answer| self.word(if answer { "yes" } else { "no" }));
             let value = Some(self.text(&visit.line.value)).filter(|text| !text.is_empty());
             let both = value.as_ref().zip(answer.as_ref());
-            both.map(|(value, answer)| format!("{value}: {answer}"))
+            both.map(|(value, answer)| tr!(self.lang, code_answer, answer = answer, value = value))
                 .or(answer)
                 .or(value)
         }));
@@ -115,7 +115,11 @@ impl Values<'_> {
                     .to_owned()
             }
             LineValue::Word(word) => self.word(word),
-            LineValue::Duration(duration) => format_duration(lang, *duration),
+            // It is rounded up, so that a silence does not seem to equal the grace period that it exceeds.
+            LineValue::Duration(duration) => format_duration(
+                lang,
+                Duration::from_millis((duration.0 / 1_000_000 + 99) / 100 * 100),
+            ),
             LineValue::Rate(rate) => tr!(lang, code_rate, rate = rate.get().to_string()),
             LineValue::Share(share) => format!("{}%", (1000.0 * share.get()).round() / 10.0),
             LineValue::Reason(reason) => describe_queue_reason(*reason, lang),

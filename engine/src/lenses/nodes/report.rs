@@ -163,12 +163,13 @@ impl NodeReport {
         let mut steps = self.steps_at(time);
         let main_rank = steps.first().map(|step| step.rank());
         let main_count = steps.iter().filter(|step| Some(step.rank()) == main_rank).count();
-        steps.truncate(main_count.max(2));
+        let is_race = |step: &NodeStep| step.kind == Kind::TaintedBeforeStop;
+        let race_index = steps.iter().position(|step| is_race(step));
+        steps.truncate(main_count.max(race_index.unwrap_or(0).max(1) + 1));
         sort_by_key(&mut steps, |step| step.order);
         // Only the main steps get their causes, and so does a taint that seems to contradict them.
         let has_cause = |step: &NodeStep| {
-            (Some(step.rank()) == main_rank || step.kind == Kind::TaintedBeforeStop)
-                && main_count < MAX_CAPTION_STEPS
+            is_race(step) || Some(step.rank()) == main_rank && steps.len() < MAX_CAPTION_STEPS
         };
         if let Some(caption) = sentences(&steps, has_cause, lang).into_iter().reduce(join) {
             caption

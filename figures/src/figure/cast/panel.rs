@@ -2,7 +2,7 @@
 
 use super::{Cast, SentRequest};
 use crate::figure::Viewport;
-use crate::figure::addition::Addition;
+use crate::figure::addition::Footer;
 use crate::picture::symbols::{
     BOLD_WIDTH_FACTOR, Check, Glyph, Mark, centred_line, darken, draw_actor, draw_actor_title, draw_well,
 };
@@ -205,7 +205,7 @@ impl Panels {
     }
 }
 
-impl Addition for Panels {
+impl Footer for Panels {
     fn height(&self, _: Viewport) -> f64 {
         (0..self.0.actors.len())
             .map(|actor| self.panel_height(actor) + Self::METRICS.padding)

@@ -254,7 +254,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         let y = match layout.density {
             _ if geometry.has_rate_beside_gate => queue_rect.y - 10.0,
             Density::Spacious => at.y - 6.0,
-            _ => origin.y - layout.unused_heights[zone] + panel.bottom() - 12.5,
+            _ => origin.y - layout.unused_heights[zone] + panel.bottom() - 11.5,
         };
         let x = queue_rect.x + width + 4.0 - button_width;
         let group = drawing.group(format!("limiter:{zone}:menu"), x, y);

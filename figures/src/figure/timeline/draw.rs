@@ -4,7 +4,7 @@ use super::TimelinePainter;
 use super::lanes::{Lane, LaneKind, Sample};
 use super::state::{NEW_VERSION, OLD_VERSION, UNREADY};
 use crate::figure::Viewport;
-use crate::figure::addition::Addition;
+use crate::figure::addition::Footer;
 use crate::figure::pins::{ROW_HEIGHT, draw_rows};
 use crate::picture::symbols::{BOLD_WIDTH_FACTOR, Colours, centred_line};
 use crate::picture::{Drawing, Ink, PathSegment, Pen, Point, Rect, Stroke, fit, text_width, wrap};
@@ -78,7 +78,7 @@ impl TimelinePainter {
     }
 }
 
-impl Addition for TimelinePainter {
+impl Footer for TimelinePainter {
     fn height(&self, viewport: Viewport) -> f64 {
         self.spacing(viewport) + self.lane_heights(viewport).iter().sum::<f64>()
     }

@@ -8,7 +8,7 @@ mod state;
 mod waits;
 mod workloads;
 
-use super::addition::Addition;
+use super::addition::Footer;
 use super::painter::Painter;
 use super::pins::PinnedField;
 use super::{Story, Viewport};
@@ -98,7 +98,7 @@ impl TimelinePainter {
             viewport.width,
             height,
         );
-        Addition::draw(self, &mut drawing, area, moment, viewport, lang);
+        Footer::draw(self, &mut drawing, area, moment, viewport, lang);
         drawing
     }
 

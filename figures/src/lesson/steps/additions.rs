@@ -206,6 +206,7 @@ impl Additions {
         &self,
         field: &str,
         cursor: &mut Cursor,
+        described_position: Option<usize>,
     ) -> Result<Vec<usize>, LessonError> {
         if self.is_empty() {
             return Ok(Vec::new());
@@ -232,7 +233,7 @@ impl Additions {
                 tr!(lang, code_in_hash_view).to_owned()
             }));
         } else if self.shows_code {
-            story.show_code(cursor.event().position);
+            story.show_code(described_position.unwrap_or(cursor.event().position));
         }
         cursor.drawn_story = Some(story.into());
         Ok(found)
@@ -265,7 +266,11 @@ pub(super) fn apply_all(scenes: &mut [Scene]) -> Result<(), LessonError> {
             .iter_mut()
             .chain(scene.reveal.iter_mut().flat_map(|reveal| &mut reveal.cursors))
         {
-            found.extend(scene.additions.apply(&scene.field, cursor)?);
+            found.extend(
+                scene
+                    .additions
+                    .apply(&scene.field, cursor, scene.described_position)?,
+            );
             if scene.additions.is_empty()
                 && let Some(story) = cursor.story.without_parts(&scene.staging.hidden)
             {

@@ -201,6 +201,7 @@ impl Resolver<'_> {
             let scene_index = self.push_scene(field.to_owned(), text, &moments, state)?;
             let added = &mut self.result.scenes[scene_index];
             (added.is_generated, added.command) = (true, command.filter(|_| scene == 0).map(String::from));
+            added.described_position = Some(events[described].position);
             exits = vec![scene_index];
         }
         if extent == Extent::Effects {

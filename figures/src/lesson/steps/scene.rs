@@ -49,6 +49,8 @@ pub(in crate::lesson) struct Scene {
     pub command: Option<String>,
     /// Whether the author wrote no caption for it. Several such scenes can belong to one step of the file.
     pub is_generated: bool,
+    /// The position of the event that a generated caption describes. The picture can show a later moment.
+    pub described_position: Option<usize>,
     /// Whether the picture moves although the step has no `at`.
     pub has_inferred_moment: bool,
 }
@@ -89,6 +91,7 @@ impl Scene {
             field,
             command: None,
             is_generated: false,
+            described_position: None,
             has_inferred_moment: false,
         }
     }

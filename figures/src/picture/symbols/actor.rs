@@ -48,7 +48,9 @@ pub(crate) fn menu_button_width(title: &str, size: f64) -> f64 {
 /// is lower, and has a controller's gear.
 pub(crate) fn draw_menu_button(group: &mut Group, title: &str, size: f64) {
     let width = menu_button_width(title, size);
-    let height = if title.is_empty() { 24.0 } else { 28.0 };
+    let height = if title.is_empty() { 18.0 } else { 28.0 };
+    // A target must be 24 px high, even if its outline is lower.
+    group.rect(Rect::new(0.0, -12.0, width, 24.0), 0.0, None, None);
     let outline = Stroke::new(Ink::Border, 1.0);
     group.rect(
         Rect::new(0.0, -height / 2.0, width, height),

@@ -54,3 +54,32 @@ fn lines_lead_to_the_first_taint_and_back() {
     state.go(Move::Next);
     assert_eq!(shown(&state), None);
 }
+
+#[test]
+fn a_pass_opens_at_the_zones_rate_only_if_that_changes() {
+    let start = || opened_setup(Setup::new(Start::of_sample(Sample::DEFAULT, MINOR).unwrap()));
+    let at_step = |mut state: NodesState, title: &str| {
+        let time = state
+            .shown()
+            .steps()
+            .iter()
+            .find(|step| step.title(Lang::En) == title)
+            .unwrap()
+            .time;
+        state.seek(time);
+        let (_, trace) = state.shown_code().unwrap();
+        (
+            trace.visits[trace.main_index()].listing.name,
+            state.shown().caption(time, Lang::En),
+        )
+    };
+    let whole = start().then(add(0, FaultKind::Down, FaultTarget::Zone(0)));
+    assert_eq!(at_step(whole, "4 nodes are Unknown").0, "monitorNodeHealth");
+    let most = start().then(add(0, FaultKind::Down, FaultTarget::First { zone: 0, count: 3 }));
+    let (function, caption) = at_step(most, "zone-a stops tainting");
+    assert_eq!(function, "handleDisruption");
+    assert!(
+        caption.contains("It wins a race") && caption.contains("api stays at 8 of 10"),
+        "{caption}"
+    );
+}
