@@ -10,7 +10,9 @@ use kubeloupe_core::sim::{
 use kubeloupe_engine::Run;
 use kubeloupe_engine::examples::Example;
 use kubeloupe_engine::lenses::Lens;
-use kubeloupe_engine::lenses::code::{CodeView, LISTINGS, LineMove, Progress, Trace, TracedLine};
+use kubeloupe_engine::lenses::code::{
+    CodeView, LISTINGS, LineMove, Progress, Trace, TracedLine, idle_collector,
+};
 use kubeloupe_engine::lenses::events::http_method;
 use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_figures::lesson::Script;
@@ -487,7 +489,7 @@ fn a_listing_shows_why_an_object_with_two_owners_stays() {
             "dangling: gone, or another UID secret/web",
             "solid: any other owner secret/api",
             "if an owner is solid: yes",
-            "keep item; PATCH away other owners 200",
+            "keep item; PATCH away non-solid owners 200",
         ]
     );
     let current = view.rows.iter().filter(|row| row.progress == Progress::Current);
@@ -583,4 +585,26 @@ fn a_users_deletion_is_marked_at_the_write() {
         .unwrap();
     assert!(trace.is_eventful());
     assert_eq!(trace.visits[trace.main_index()].line.id, "delete-remove");
+}
+
+#[test]
+fn an_idle_collector_shows_the_function_that_runs_next() {
+    let mut run = play_text(&SHARED.replace("name: web }", "name: web, propagationPolicy: Orphan }"));
+    let waits = BTreeSet::from_iter((0..=run.length()).map(|position| {
+        run.seek(position).unwrap();
+        let (view, waiting) = idle_collector(run.world(), Lang::En);
+        (view.function, waiting)
+    }));
+    for (function, queue) in [
+        ("processGraphChanges", "graphChanges"),
+        ("attemptToOrphanWorker", "attemptToOrphan"),
+    ] {
+        assert!(waits.iter().any(|wait| wait.0 == function));
+        assert!(
+            waits
+                .iter()
+                .all(|wait| (wait.0 == function) == wait.1.contains(queue)),
+            "{waits:?}"
+        );
+    }
 }

@@ -26,7 +26,7 @@ test("the collector is stepped line by line, and a line opens its rule", async (
   const tab = await openTab(page, "Code");
   await shows(tab, '[role="status"]', "waits for a watch event");
   for (let count = 0; count < 5; count++) await next(page);
-  await lineIs(page, "keep item; PATCH away other owners 200");
+  await lineIs(page, "keep item; PATCH away non-solid owners 200");
   await assertAccessible(page);
   const { step } = await dockState(page);
   const requests = lens(page).locator('[data-key="worker"][aria-label*="PATCH"]');

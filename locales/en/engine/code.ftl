@@ -7,8 +7,8 @@ code_line =
         [delete-container] if a Namespace or CRD must be emptied:
         [delete-container-mark] set deletionTimestamp, and stop
         [delete-pending] if in a grace period, not shortened: stop
-        [delete-grace] grace = a Pod's period, or the request's
-        [delete-policy] policy = the request's, or else a default
+        [delete-grace] grace = Pods only: request's, else its own
+        [delete-policy] policy = request's, finalizer's, or default
         [delete-finalizers] finalizers = its own, adjusted for policy
         [delete-marks] if it has a grace period or finalizers:
         [delete-mark] store it with deletionTimestamp
@@ -61,7 +61,7 @@ code_line =
         [item-waiting] waiting: in foreground deletion
         [item-solid] solid: any other owner
         [item-has-solid] if an owner is solid:
-        [item-keep] keep item; PATCH away other owners
+        [item-keep] keep item; PATCH away non-solid owners
         [item-has-waiting] else if one waits, and item has dependents:
         [item-unblock] if a dependent waits: PATCH item to unblock
         [item-delete-foreground] DELETE item in the foreground
@@ -96,7 +96,7 @@ code_line =
         [monitor-reachable] untaint it, and take it off the queue
         [monitor-opposite] else if it has the opposite taint:
         [monitor-swap] swap the two taints at once
-        [monitor-queue] else: add it to its zone's queue, if new
+        [monitor-queue] else: queue it anew, unless it is tainted
         [monitor-lost] if this check changed Ready from True:
         [monitor-pods] mark its Pods as not ready
         [zone] zone = its nodes that were counted
@@ -186,7 +186,7 @@ code_about =
     }
 code_word =
     { $word ->
-        [default] default
+        [default] not in the request
         [none] none
         [yes] yes
         [no] no

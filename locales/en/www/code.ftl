@@ -1,5 +1,6 @@
 code_source = Go source, { $version }
 code_hint = This is a summary. Select a line to read its rule.
+code_first_run = The values are those of the run with expectations.
 code_previous_line = Previous line
 code_next_line = Next line
 code_calls = Functions that this step calls

@@ -7,8 +7,8 @@ code_line =
         [delete-container] 如果它是需要先清空的命名空间或 CRD：
         [delete-container-mark] 设置 deletionTimestamp，然后结束
         [delete-pending] 如果已有宽限期且未被缩短：结束
-        [delete-grace] grace = Pod 或请求中的宽限期
-        [delete-policy] policy = 请求中的策略，否则取默认值
+        [delete-grace] grace = 仅限 Pod：请求值优先，否则取自身值
+        [delete-policy] policy = 依次取请求、已有 Finalizer、默认值
         [delete-finalizers] finalizers = 按策略增删后的 Finalizer
         [delete-marks] 如果它有宽限期或 Finalizer：
         [delete-mark] 设置 deletionTimestamp 并保存
@@ -61,7 +61,7 @@ code_line =
         [item-waiting] 等待中：处于前台删除
         [item-solid] 有效：其他属主
         [item-has-solid] 如果有有效属主：
-        [item-keep] 保留 item；用 PATCH 移除其他属主
+        [item-keep] 保留 item；用 PATCH 移除悬空和等待中的属主
         [item-has-waiting] 否则，如果有属主在等待且 item 有依赖对象：
         [item-unblock] 如果有依赖对象在等待：PATCH item 以解除阻塞
         [item-delete-foreground] 在前台 DELETE item
@@ -96,7 +96,7 @@ code_line =
         [monitor-reachable] 移除它的污点，并把它移出队列
         [monitor-opposite] 否则，如果它带有相反的污点：
         [monitor-swap] 立即交换这两个污点
-        [monitor-queue] 否则：如果尚未入队，加入其可用区的队列
+        [monitor-queue] 否则：如果尚无污点，重新加入可用区的队列
         [monitor-lost] 如果本次检查使 Ready 不再是 True：
         [monitor-pods] 把它的 Pod 标记为未就绪
         [zone] zone = 其中被计入的节点
@@ -138,15 +138,15 @@ code_line =
         [sync] set = 队列中的下一项
         [sync-stale] 如果缓存还缺少自己的写入：失败
         [sync-gone] 如果缓存中没有 set：
-        [sync-forget] 删除它的期望，然后结束
+        [sync-forget] 删除它的预期，然后结束
         [sync-expected] SatisfiedExpectations：
-        [sync-unset] 如果 set 没有期望：已满足
+        [sync-unset] 如果 set 没有预期：已满足
         [sync-fulfilled] 否则，如果都已观察到：已满足
         [sync-expired] 否则，如果已超过 5 分钟：已满足
         [sync-waiting] 否则：未满足
         [sync-claim] 按选择算符收养和释放活跃的 Pod
         [sync-pods] pods = 缓存中它的活跃 Pod
-        [sync-satisfied] 如果期望已满足，
+        [sync-satisfied] 如果预期已满足，
         [sync-alive] 且 set 不在删除过程中：
         [sync-manage] manageReplicas
         [sync-status] 如有变化，PUT 它的状态
@@ -155,17 +155,17 @@ code_line =
         [manage-replicas] want = spec.replicas
         [manage-few] 如果 have < want：
         [manage-missing] n = want − have，最多 500
-        [manage-expect-add] 期望 n 次创建
+        [manage-expect-add] 预期 n 次创建
         [manage-batch] 按 1、2、4……分批：
         [manage-create] 并行 POST 这一批 Pod
         [manage-failed] 如果有请求失败：跳过其余批次
-        [manage-skipped] 不再期望未创建的 Pod
+        [manage-skipped] 不再预期未创建的 Pod
         [manage-many] 否则，如果 have > want：
         [manage-surplus] n = have − want，最多 500
         [manage-choose] 按排序选出 n 个 Pod
-        [manage-expect-del] 期望它们被删除
+        [manage-expect-del] 预期它们被删除
         [manage-delete] 并行 DELETE 它们
-        [manage-undeleted] 不再期望失败的删除
+        [manage-undeleted] 不再预期失败的删除
        *[other] { $line }
     }
 code_about =
@@ -181,12 +181,12 @@ code_about =
         [handleDisruption] 每轮健康检查都以这个函数结束。速率是一个可用区每秒可以添加污点的节点数。
         [doNoExecuteTaintingPass] 节点生命周期控制器每 100 毫秒运行一次这个函数。带污点节点上的 Pod 在容忍期结束时由另一个控制器驱逐。
         [syncReplicaSet] 工作线程对控制器队列中的每个 ReplicaSet 运行这个函数。
-        [manageReplicas] 如果期望已满足，且 ReplicaSet 不在删除过程中，syncReplicaSet 就运行此函数。
+        [manageReplicas] 如果预期已满足，且 ReplicaSet 不在删除过程中，syncReplicaSet 就运行此函数。
        *[other] { $function }
     }
 code_word =
     { $word ->
-        [default] 默认值
+        [default] 请求中没有
         [none] 无
         [yes] 是
         [no] 否

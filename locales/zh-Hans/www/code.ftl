@@ -1,5 +1,6 @@
 code_source = Go 源码（{ $version }）
 code_hint = 这是一份概要。选择一行可以查看它的规则。
+code_first_run = 这些值来自启用预期的那次运行。
 code_previous_line = 上一行
 code_next_line = 下一行
 code_calls = 这一步调用的函数

@@ -12,4 +12,4 @@ mod view;
 pub use listings::{LISTINGS, ListedLine, Listing};
 pub(crate) use trace::is_change;
 pub use trace::{LineMove, Trace, TracedLine, Visit};
-pub use view::{CodeView, Progress, Row, Tone, describe_idle_collector};
+pub use view::{CodeView, Progress, Row, Tone, idle_collector};

@@ -62,6 +62,10 @@ impl CodeView {
             Lens::Expectations => "sync",
             Lens::Deletion | Lens::Hash => "item",
         };
+        Self::starting_with(first_line, cluster, switches, lang)
+    }
+
+    fn starting_with(first_line: &str, cluster: &Cluster, switches: Switches, lang: Lang) -> Self {
         let listing = Listing::of_line(first_line).unwrap_or(&LISTINGS[0]);
         Self::of_listing(listing, cluster, switches, lang)
     }
@@ -196,13 +200,13 @@ impl TracedLine {
     }
 }
 
-/// Says what the garbage collector waits for while none of its functions runs.
-pub fn describe_idle_collector(world: &World, lang: Lang) -> String {
+/// While none of the garbage collector's functions runs, the one that runs next, and what the collector waits for.
+pub fn idle_collector(world: &World, lang: Lang) -> (CodeView, String) {
     let queues = [
-        (QueueName::AttemptToDelete, "attemptToDelete"),
-        (QueueName::AttemptToOrphan, "attemptToOrphan"),
+        (QueueName::AttemptToDelete, "attemptToDelete", "item"),
+        (QueueName::AttemptToOrphan, "attemptToOrphan", "orphan"),
     ];
-    let states = queues.into_iter().filter_map(|(queue, name)| {
+    let states = queues.into_iter().filter_map(|(queue, name, first_line)| {
         let queue = world.gc().queue(queue)?;
         let states = [
             (!queue.processing().is_empty(), "request"),
@@ -211,9 +215,16 @@ pub fn describe_idle_collector(world: &World, lang: Lang) -> String {
         ];
         states
             .into_iter()
-            .find_map(|(applies, state)| applies.then_some((state, name)))
+            .find_map(|(applies, state)| applies.then_some((state, name, first_line)))
     });
-    let event = world.gc().graph_changes().next().map(|_| ("event", ""));
-    let (state, queue) = event.into_iter().chain(states).next().unwrap_or(("idle", ""));
-    tr!(lang, code_collector_waits, state = state, queue = queue)
+    let event = world.gc().graph_changes().next().map(|_| ("event", "", "graph"));
+    let (state, queue, first_line) = event
+        .into_iter()
+        .chain(states)
+        .next()
+        .unwrap_or(("idle", "", "item"));
+    (
+        CodeView::starting_with(first_line, world.cluster(), world.config().switches(), lang),
+        tr!(lang, code_collector_waits, state = state, queue = queue),
+    )
 }

@@ -113,7 +113,8 @@ fn draw_column(
         None,
         Some(dotted_stroke),
     );
-    if column_width >= 3.0 * layout.small_font_size {
+    // Without a gap, the names would read as one.
+    if column_width >= 3.0 * layout.small_font_size + 2.0 {
         let suffix = String::from_iter(
             pod.name
                 .chars()

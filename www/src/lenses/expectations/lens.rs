@@ -22,6 +22,7 @@ use crate::ui::{
 };
 use kubeloupe_core::sim::client::Unsimulated;
 use kubeloupe_engine::lenses::code::CodeView;
+use kubeloupe_engine::lenses::events::join_sentences;
 use kubeloupe_engine::lenses::expectations::{
     caption, comparison_steps, conclusion, key_positions, omitted_safeguards, outcome, wait_caption,
 };
@@ -315,7 +316,11 @@ fn code_view(comparison: &mut Comparison, line: Option<usize>, lang: Lang) -> (C
         );
         return (view, Some(tr!(lang, code_replica_sets_idle, reason = reason)));
     };
-    (trace.view(line, world.cluster(), lang), None)
+    let mut view = trace.view(line, world.cluster(), lang);
+    if comparison.scenes().len() > 1 {
+        view.about = join_sentences(tr!(lang, code_first_run).to_owned(), &view.about, lang);
+    }
+    (view, None)
 }
 
 /// Plays each motion once. A new size or language only redraws its end.

@@ -2,8 +2,7 @@ use crate::components::CodeTab;
 use crate::lenses::deletion::state::{use_deletion, use_playback};
 use crate::store::use_cluster;
 use crate::ui::use_lang;
-use kubeloupe_engine::lenses::Lens;
-use kubeloupe_engine::lenses::code::{CodeView, describe_idle_collector};
+use kubeloupe_engine::lenses::code::idle_collector;
 use yew::prelude::*;
 
 /// The code of the API server and the garbage collector at the shown step.
@@ -24,8 +23,8 @@ pub fn Code() -> Html {
             return Some((trace.view(index, &frame.cluster, lang), None));
         }
         stores.workspace.with_world(|world| {
-            let view = CodeView::idle(Lens::Deletion, world.cluster(), world.config().switches(), lang);
-            (view, Some(describe_idle_collector(world, lang)))
+            let (view, waiting) = idle_collector(world, lang);
+            (view, Some(waiting))
         })
     });
     // While a run is simulated, its world cannot be read.
