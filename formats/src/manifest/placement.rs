@@ -152,7 +152,7 @@ fn check_values(
                     ["topologyKey", "whenUnsatisfiable"]
                         .map(|key| constraint[key].as_str().unwrap_or_default())
                 });
-            let last_indexes = std::collections::BTreeMap::from_iter(pairs.clone().zip(0..));
+            let last_indexes = kubeloupe_core::Map::from_iter(pairs.clone().zip(0..));
             match pairs
                 .zip(0_usize..)
                 .find(|(pair, index)| last_indexes[pair] != *index)

@@ -235,7 +235,7 @@ pub(super) fn first_difference<'p, 'a>(
     };
     let keys = runs
         .each_ref()
-        .map(|points| BTreeSet::from_iter(points.iter().map(key)));
+        .map(|points| kubeloupe_core::Set::from_iter(points.iter().map(key)));
     let points = (0..2).flat_map(|side| runs[side].iter().map(move |point| (side, point)));
     let unique = points.filter(|(side, point)| !keys[1 - side].contains(&key(point)));
     unique.min_by_key(|(_, point)| (point.time, point.kind))

@@ -4,12 +4,13 @@
 
 use super::ExpectationsPicture;
 use crate::picture::{Clip, Drawing, Transition};
+use kubeloupe_core::Map;
 use kubeloupe_core::controllers::workloads::{ControlleeExpectations, ExpectationsCheck};
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::Effect;
 use kubeloupe_engine::lenses::code::TracedLine;
-use kubeloupe_engine::lenses::expectations::{Batch, Decision, Requests, Scene};
-use std::collections::{BTreeMap, BTreeSet};
+use kubeloupe_engine::lenses::expectations::{Batch, Decision, Requests, Scene, ScenePod};
+use std::collections::BTreeSet;
 
 /// A longer clip is sped up to this length.
 const MAX_MILLIS: u32 = 5_500;
@@ -140,9 +141,13 @@ impl AnimationBuilder<'_> {
     }
 }
 
+fn pods_by_uid(scene: &Scene) -> Map<&String, &ScenePod> {
+    scene.pods.iter().map(|pod| (&pod.uid, pod)).collect()
+}
+
 /// Watch events arrive in the cache, or are lost.
 fn deliver_events(scene: &mut Scene, target: &Scene) {
-    let pending_events: BTreeMap<_, _> = target
+    let pending_events: Map<_, _> = target
         .events
         .iter()
         .map(|event| ((event.uid.clone(), event.resource_version), event))
@@ -157,13 +162,15 @@ fn deliver_events(scene: &mut Scene, target: &Scene) {
         true
     });
     // `copies[0]` is the Pod in the API server, and `copies[1]` is the Pod in the cache.
-    let cached_pods: BTreeMap<_, _> = target.pods.iter().map(|pod| (&pod.uid, pod.copies[1])).collect();
+    let target_pods = pods_by_uid(target);
     for pod in scene
         .pods
         .iter_mut()
         .filter(|pod| delivered_uids.contains(&pod.uid))
     {
-        pod.copies[1] = cached_pods.get(&pod.uid).copied().flatten();
+        pod.copies[1] = target_pods
+            .get(&pod.uid)
+            .and_then(|target_pod| target_pod.copies[1]);
     }
 }
 
@@ -254,10 +261,10 @@ fn apply_responses(scene: &mut Scene, target: &Scene, batch_index: usize) {
         }
     } else if target.requests.deletion_count > scene.requests.deletion_count {
         scene.requests.deletion_count = target.requests.deletion_count;
-        let target_pods: BTreeMap<_, _> = target.pods.iter().map(|pod| (pod.uid.as_str(), pod)).collect();
+        let target_pods = pods_by_uid(target);
         for pod in &mut scene.pods {
             pod.copies[0] = target_pods
-                .get(pod.uid.as_str())
+                .get(&pod.uid)
                 .and_then(|target_pod| target_pod.copies[0]);
         }
     }
@@ -265,11 +272,12 @@ fn apply_responses(scene: &mut Scene, target: &Scene, batch_index: usize) {
 
 /// The API server sends the events of the Pods that have reached their state in `target`.
 fn send_watch_events(scene: &mut Scene, target: &Scene) {
-    let stored_pods: BTreeMap<_, _> = scene.pods.iter().map(|pod| (&pod.uid, pod.copies[0])).collect();
-    let updated_pods = target
-        .pods
-        .iter()
-        .filter(|pod| stored_pods.get(&pod.uid) == Some(&pod.copies[0]));
+    let stored_pods = pods_by_uid(scene);
+    let updated_pods = target.pods.iter().filter(|pod| {
+        stored_pods
+            .get(&pod.uid)
+            .is_some_and(|stored| stored.copies[0] == pod.copies[0])
+    });
     let updated_uids: BTreeSet<_> = updated_pods.map(|pod| &pod.uid).collect();
     scene.events = target
         .events

@@ -16,7 +16,7 @@ use crate::error::imported::{
 };
 use crate::manifest::kinds::group_of;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 fn note(subject: Subject, needed_by: Vec<String>) -> ImportNote {
     ImportNote::Assumed(Assumption {
@@ -95,7 +95,7 @@ fn is_idle_hook(manifest: &Value) -> bool {
 
 /// Raises the replicas of each workload to the minimum of its autoscaler, which ignores a workload that has none.
 fn scale_to_minimum(objects: &mut [Value]) -> Vec<ImportNote> {
-    let minimums = BTreeMap::from_iter(objects.iter().filter_map(|object| {
+    let minimums = kubeloupe_core::Map::from_iter(objects.iter().filter_map(|object| {
         let (spec, target) = (&object["spec"], &object["spec"]["scaleTargetRef"]);
         let minimum = match (group_of(object), text(&object["kind"])) {
             ("autoscaling", "HorizontalPodAutoscaler") => spec["minReplicas"].as_u64()?,

@@ -261,7 +261,7 @@ fn sites<'d>(
             }
         }
     }
-    sites.sort_by(|left, right| left.zone.name.cmp(&right.zone.name));
+    tiny_sort::stable::sort_by(&mut sites, |left, right| left.zone.name.cmp(&right.zone.name));
     sites
 }
 

@@ -3,7 +3,6 @@
 use crate::state::{Disclosure, SavedState};
 use kubeloupe_engine::document::UserAction;
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
 
 /// The size of a drawing in the browser's storage.
 pub(super) const MAX_STORED_BYTES: usize = 1 << 20;
@@ -77,7 +76,7 @@ fn created_count(saved: &SavedState) -> usize {
         ["/kind", "/metadata/namespace", "/metadata/name"]
             .map(|field| object.pointer(field).and_then(Value::as_str))
     });
-    BTreeSet::from_iter(keys).len()
+    kubeloupe_core::Set::from_iter(keys).len()
 }
 
 fn actions(saved: &SavedState) -> impl Iterator<Item = &UserAction> {
