@@ -156,7 +156,7 @@ code_line =
         [manage-few] if have < want:
         [manage-missing] n = want − have, at most 500
         [manage-expect-add] expect n creations
-        [manage-batch] for batches of 1, 2, 4, …:
+        [manage-batch] for batches of 1, 2, 4 and so on:
         [manage-create] POST its Pods in parallel
         [manage-failed] if one failed: skip the rest
         [manage-skipped] stop expecting the Pods not created

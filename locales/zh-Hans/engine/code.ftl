@@ -156,7 +156,7 @@ code_line =
         [manage-few] 如果 have < want：
         [manage-missing] n = want − have，最多 500
         [manage-expect-add] 预期 n 次创建
-        [manage-batch] 按 1、2、4……分批：
+        [manage-batch] 按 1、2、4 等大小分批：
         [manage-create] 并行 POST 这一批 Pod
         [manage-failed] 如果有请求失败：跳过其余批次
         [manage-skipped] 不再预期未创建的 Pod
