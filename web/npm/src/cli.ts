@@ -11,11 +11,22 @@ import { main } from "./cli/main.js";
 import { run } from "./cli/run.js";
 import { site } from "./cli/site.js";
 import { versions } from "./cli/versions.js";
-import { zones } from "./cli/zones.js";
+import { ZONE_FILES, zones } from "./cli/zones.js";
 
 const program = {
   name: "kubeloupe",
-  commands: [run, zones, forecast(DUMP_FILES), diagnose(DUMP_FILES), graph, hash, figure, site, versions, explain],
+  commands: [
+    run,
+    zones(ZONE_FILES),
+    forecast(DUMP_FILES),
+    diagnose(DUMP_FILES),
+    graph,
+    hash,
+    figure,
+    site,
+    versions,
+    explain,
+  ],
   input: tr("help_file_input"),
 };
 

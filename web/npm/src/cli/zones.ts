@@ -1,13 +1,15 @@
 import { host } from "../engines.js";
+import type { PassedOver } from "../input.js";
 import type { ZoneReport } from "../types.js";
 import { withZoneTable, type ZoneOptions } from "../zones.js";
-import { invalidChoice } from "./arguments.js";
+import { type Arguments, invalidChoice, type Options } from "./arguments.js";
 import type { Command } from "./command.js";
 import { Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
 import { OUTPUT_OPTIONS, outputFormat, printReport } from "./output.js";
 import { followed } from "./progress.js";
 import { findFiles, readFile, type Source } from "./sources.js";
+import type { Terminal } from "./terminal.js";
 import { VERSION_OPTIONS, versionWords } from "./version.js";
 
 /** The values of `--fail-on`. */
@@ -18,25 +20,50 @@ const DEFAULT_ZONE_SIZE = 4;
 /** A message names at most this many workloads. */
 const MAX_NAMED = 20;
 
-export const zones: Command = {
-  name: "zones",
-  synopsis: "FILE… [--patches] [--fail-on CONDITION] [options]",
-  summary: tr("zones_summary"),
-  details: tr("zones_details"),
+/** Where `zones` gets its objects: from files or from a live cluster. */
+export interface ZoneSource {
+  /** How the synopsis names the input. */
+  readonly synopsis: string;
+  /** Help text about the input. */
+  readonly details?: string;
+  readonly options: Options;
+  open(given: Arguments, terminal: Terminal): Promise<{ sources: Source[]; passedOver?: PassedOver[] }>;
+}
+
+/** Manifests or dumps that are named on the command line. */
+export const ZONE_FILES: ZoneSource = {
+  synopsis: "FILE…",
   options: {
     zones: { value: "N|NAME[=NODES],…", help: tr("option_zones") },
     "no-assume": { help: tr("option_no_assume") },
+  },
+  async open(given) {
+    const paths = given.positionals();
+    if (paths.length === 0) {
+      throw new Failure(tr("cli_missing_manifests"), tr("cli_pipe_manifests"));
+    }
+    const files = await findFiles(paths);
+    const sources: Source[] = [];
+    for (const source of files.sources) sources.push(await readFile(source));
+    return { ...files, sources };
+  },
+};
+
+/** The `zones` command. */
+export const zones = (source: ZoneSource): Command => ({
+  name: "zones",
+  synopsis: `${source.synopsis} [--patches] [--fail-on CONDITION] [options]`,
+  summary: tr("zones_summary"),
+  details: [tr("zones_details"), source.details ?? []].flat().join("\n\n"),
+  options: {
     patches: { help: tr("option_patches") },
     "fail-on": { value: "CONDITION,…", help: tr("option_fail_on") },
     accept: { value: "KIND/NAMESPACE/NAME,…", help: tr("option_accept_workload") },
     ...VERSION_OPTIONS,
     ...OUTPUT_OPTIONS,
+    ...source.options,
   },
   async run(given, terminal) {
-    const paths = given.positionals();
-    if (paths.length === 0) {
-      throw new Failure(tr("cli_missing_manifests"), tr("cli_pipe_manifests"));
-    }
     const conditions = given.items("fail-on");
     const unknown = conditions.find((condition) => !CONDITIONS.includes(condition));
     if (unknown !== undefined) {
@@ -53,13 +80,11 @@ export const zones: Command = {
       assume: !given.has("no-assume"),
       patches: given.has("patches"),
     };
-    const files = await findFiles(paths);
-    const sources: Source[] = [];
-    for (const source of files.sources) sources.push(await readFile(source));
+    const files = await source.open(given, terminal);
     const [printed, json] = await followed(terminal, (call) =>
       withZoneTable(
         host,
-        { ...files, sources },
+        files,
         { ...options, ...call },
         (handle) => [handle.report(format), handle.report("json")] as const,
       ),
@@ -85,7 +110,7 @@ export const zones: Command = {
     );
     return failures.length > 0 ? 1 : 0;
   },
-};
+});
 
 function parseZones(items: readonly string[]): ZoneOptions["zones"] {
   const [first = ""] = items;
