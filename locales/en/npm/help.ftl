@@ -23,6 +23,10 @@ dump_details =
     Without -n, all namespaces are included. Without --kubernetes, the version is inferred from the dump.
     To read a cluster without a dump, use kubectl loupe.
 
+option_zones_namespace = read only the workloads of this namespace (default: all namespaces)
+live_zones_details =
+    The plugin takes no FILE. It reads the cluster's Nodes, workloads, Pods, storage, Services, budgets, autoscalers and
+    webhook configurations, with GET requests only.
 live_details =
     The namespace defaults to that of the context. Because deletions cross namespaces, the whole cluster is read, with GET
     requests only. Where that is forbidden, only the namespace is read. Forbidden resources are reported.

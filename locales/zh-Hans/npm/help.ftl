@@ -21,6 +21,9 @@ dump_details =
     未指定 -n 时包含所有命名空间。未指定 --kubernetes 时根据转储文件推断版本。
     要直接读取集群，请使用 kubectl loupe。
 
+option_zones_namespace = 只读取此命名空间的工作负载（默认：所有命名空间）
+live_zones_details =
+    插件不接受 FILE。它读取集群的 Node、工作负载、Pod、存储、Service、预算、自动扩缩器和 Webhook 配置，且只发送 GET 请求。
 live_details =
     默认使用当前上下文的命名空间。删除可能影响其他命名空间，因此会读取整个集群，且只发送 GET 请求。
     权限不足时只读取该命名空间，并列出无权读取的资源。

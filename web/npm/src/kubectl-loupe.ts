@@ -3,11 +3,13 @@ import { diagnose } from "./cli/diagnose.js";
 import { forecast } from "./cli/forecast.js";
 import { tr } from "./cli/language.js";
 import { LIVE_CLUSTER } from "./cli/live.js";
+import { LIVE_ZONES } from "./cli/live-zones.js";
 import { main } from "./cli/main.js";
+import { zones } from "./cli/zones.js";
 
 const program = {
   name: "kubectl loupe",
-  commands: [forecast(LIVE_CLUSTER), diagnose(LIVE_CLUSTER)],
+  commands: [zones(LIVE_ZONES), forecast(LIVE_CLUSTER), diagnose(LIVE_CLUSTER)],
   input: tr("help_live_input"),
 };
 

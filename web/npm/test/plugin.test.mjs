@@ -104,6 +104,41 @@ test("a volume that the user may not list is at risk, and no text speaks of a du
   assert.doesNotMatch(stdout + stderr + (await loupe("forecast", "--help")).stdout, /dump/i);
 });
 
+const ZONED = "../../engine/tests/zone_table/spread-dump.json";
+const rows = ({ stdout }) => JSON.parse(stdout).workloads.map(({ ref, result, cause }) => [ref, result, cause]);
+
+test("the live table of zones equals that of the dump, and -n limits what is read", async (t) => {
+  const { loupe, requests } = await setUp(t, { dump: ZONED, page: 2 });
+  const live = await loupe("zones", "-o", "json");
+  assert.equal(live.code, 0, live.stderr);
+  assert.notDeepEqual(rows(live), []);
+  assert.deepEqual(rows(live), rows(await kubeloupe(["zones", fixture(`dumps/${ZONED}`), "-o", "json"])));
+  assert.ok(requests.every(({ method, url }) => method === "GET" && !/secrets|configmaps/.test(url)));
+
+  requests.length = 0;
+  const namespace = /^\S+ ([^/]+)\//.exec(rows(live)[0][0])[1];
+  assert.deepEqual(rows(await loupe("zones", "-n", namespace, "-o", "json")), rows(live));
+  assert.ok(requests.some(({ url }) => url.startsWith(`/api/v1/namespaces/${namespace}/pods?`)));
+  assert.ok(requests.every(({ url }) => !url.startsWith("/api/v1/pods")));
+});
+
+test("the live table needs the Nodes, and reports any other list that is forbidden", async (t) => {
+  const forbidding = (resource) => {
+    const message = `${resource} is forbidden`;
+    const body = { kind: "Status", apiVersion: "v1", status: "Failure", reason: "Forbidden", code: 403, message };
+    return setUp(t, {
+      dump: ZONED,
+      meddle: (url) => (url.includes(`/${resource}?`) ? { status: 403, body } : undefined),
+    });
+  };
+  const withoutNodes = await (await forbidding("nodes")).loupe("zones");
+  assert.equal(withoutNodes.code, 2);
+  assert.match(withoutNodes.stderr, /cannot list nodes/);
+  const withoutBudgets = await (await forbidding("poddisruptionbudgets")).loupe("zones", "--fail-on=not-simulated");
+  assert.equal(withoutBudgets.code, 1, withoutBudgets.stderr);
+  assert.match(withoutBudgets.stdout + withoutBudgets.stderr, /poddisruptionbudgets is forbidden/);
+});
+
 test("diagnose reports the context's namespace and counts other findings", async (t) => {
   const { loupe } = await setUp(t);
   const all = await loupe("diagnose", "-A");

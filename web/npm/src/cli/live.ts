@@ -3,7 +3,7 @@ import type { LiveHandle, LiveRequest } from "../../dist/wasm/engine.js";
 import { read } from "../api.js";
 import { host } from "../engines.js";
 import { askedOfSnapshot } from "../question.js";
-import type { Option, Options } from "./arguments.js";
+import type { Arguments, Option, Options } from "./arguments.js";
 import { Failure } from "./failure.js";
 import { type ApiGet, contextNamespace, withProxy } from "./kubectl.js";
 import { tr } from "./language.js";
@@ -16,7 +16,7 @@ const CONCURRENT_REQUESTS = 4;
 const passed = (value?: string): Option => ({ value, help: tr("option_passed_to_kubectl") });
 
 /** The options that are passed to kubectl. */
-const KUBECTL_OPTIONS: Options = {
+export const KUBECTL_OPTIONS: Options = {
   context: { value: "NAME", help: tr("option_context") },
   kubeconfig: { value: "FILE", help: tr("option_kubeconfig") },
   as: { value: "USER", help: tr("option_as") },
@@ -40,17 +40,7 @@ export const LIVE_CLUSTER: SnapshotSource = {
   details: tr("live_details"),
   options: { "skip-secrets": { help: tr("option_skip_secrets") }, ...KUBECTL_OPTIONS },
   async open(paths, given, terminal) {
-    if (paths[0] !== undefined) {
-      throw new Failure(
-        tr("cli_unexpected_argument", { argument: paths[0] }),
-        tr("cli_use_kubeloupe", { command: given.command }),
-      );
-    }
-    const flags = given.list.flatMap((argument) =>
-      argument.kind === "option" && Object.hasOwn(KUBECTL_OPTIONS, argument.name)
-        ? `--${argument.name}=${argument.value ?? true}`
-        : [],
-    );
+    const flags = kubectlFlags(paths, given);
     const options = loadOptions(given);
     const engine = await host.engine();
     const question = askedOfSnapshot(engine, options);
@@ -64,6 +54,21 @@ export const LIVE_CLUSTER: SnapshotSource = {
     return { dump, namespace };
   },
 };
+
+/** The given options that are passed to kubectl. The plugin reads no files, so it refuses any `paths`. */
+export function kubectlFlags(paths: readonly string[], given: Arguments): string[] {
+  if (paths[0] !== undefined) {
+    throw new Failure(
+      tr("cli_unexpected_argument", { argument: paths[0] }),
+      tr("cli_use_kubeloupe", { command: given.command }),
+    );
+  }
+  return given.list.flatMap((argument) =>
+    argument.kind === "option" && Object.hasOwn(KUBECTL_OPTIONS, argument.name)
+      ? `--${argument.name}=${argument.value ?? true}`
+      : [],
+  );
+}
 
 /** Sends the reader's requests until it has no more. */
 async function readAll(reader: LiveHandle, get: ApiGet, terminal: Terminal): Promise<void> {
