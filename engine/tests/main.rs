@@ -43,6 +43,7 @@ mod pod_names;
 mod pod_stages;
 mod pod_start;
 mod publication;
+mod repeated_evictions;
 mod scheduled_jobs;
 mod scheduler;
 mod scripted_actors;

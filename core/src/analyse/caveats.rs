@@ -467,7 +467,9 @@ fn startup_concern(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<Conc
         Some(StartupBlocker::ConfigurationMissing | StartupBlocker::KeyMissing) => {
             Concern::ConfigurationMissing
         }
-        Some(StartupBlocker::TemplateUnready { .. }) => Concern::TemplateUnready,
+        Some(StartupBlocker::AlwaysEvicted | StartupBlocker::TemplateUnready { .. }) => {
+            Concern::TemplateUnready
+        }
     })
 }
 

@@ -36,6 +36,8 @@ pub(crate) enum StartupBlocker {
     ConfigurationMissing,
     /// A ConfigMap or Secret lacks a key.
     KeyMissing,
+    /// The pod stands for a series of pods that are evicted before they are ready.
+    AlwaysEvicted,
     /// In the snapshot (a dump of a running cluster), no pod of the same template is ready.
     TemplateUnready {
         /// Whether the snapshot's pods of that template have a node.
@@ -71,6 +73,8 @@ pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Op
         Some(StartupBlocker::VolumeAttached)
     } else if let Some(holder) = attachments::holder_on_other_node(cx, pod) {
         Some(StartupBlocker::VolumeInUse(holder.key()))
+    } else if cx.always_evicted.contains_key(&pod.meta.uid) {
+        Some(StartupBlocker::AlwaysEvicted)
     } else {
         super::missing_key(cx, pod).map(|_| StartupBlocker::KeyMissing)
     }

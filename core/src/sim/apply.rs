@@ -45,6 +45,7 @@ impl World {
         if action.is_input() {
             self.futile_despite_schedule = None;
         }
+        self.update_spared_pods(action);
         self.update_discovery(effects);
         self.schedule_reconcilers(effects);
         self.steps += 1;

@@ -51,6 +51,8 @@ pub enum Unsimulated {
     StoredField(String),
     /// A pod lacks room, and could preempt another in a real cluster.
     Preemption,
+    /// A real cluster would evict and replace a pod forever.
+    RepeatedEvictions,
     /// A snapshot cannot decide what follows from a write. The text is the id of the gap in the catalogue.
     Gap(&'static str),
 }

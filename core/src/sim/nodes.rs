@@ -1,9 +1,10 @@
 //! Connects the node controllers and kubelets to the world.
 
-use super::{Action, Config, Effects, InformerId, Rejected, World};
+use super::client::Unsimulated;
+use super::{Action, Config, Effects, Fault, InformerId, Rejected, World};
 use crate::controllers::node_lifecycle::{NodeEnvironment, NodeWrites, Nodes};
 use crate::model::{NodeAction, NodeFault};
-use crate::object::{Name, ObjectKey};
+use crate::object::{Name, Object, ObjectKey};
 use crate::sim::agents::Awaited;
 use alloc::vec::Vec;
 
@@ -48,6 +49,44 @@ impl World {
             controllers.reconcilers.requeue_rejected_workloads(&mut cx);
         }
         Ok(())
+    }
+
+    /// Whether the pod stands for an endless series of pods, each of which is evicted before it is ready.
+    pub fn is_always_evicted(&self, pod: &Object) -> bool {
+        self.controllers
+            .reconcilers
+            .always_evicted
+            .contains_key(&pod.meta.uid)
+    }
+
+    /// Follows the pods whose evictions would only repeat. Call it after each action.
+    pub(super) fn update_spared_pods(&mut self, action: &Action) {
+        let Some(nodes) = &mut self.controllers.nodes else {
+            return;
+        };
+        match action {
+            Action::Fault(Fault::Sleep(_)) => return,
+            Action::Nodes(_) => {}
+            _ if action.is_input() => nodes.resume_repeated_evictions(),
+            _ => return,
+        }
+        let spared = nodes
+            .eviction()
+            .map_or(&[][..], |eviction| eviction.spared_pods());
+        let always_evicted = &mut self.controllers.reconcilers.always_evicted;
+        let earlier = core::mem::take(always_evicted);
+        for pod in spared.iter().filter(|pod| !pod.can_start) {
+            always_evicted.insert(pod.uid, pod.node);
+        }
+        for (uid, &node) in &earlier {
+            if !always_evicted.contains_key(uid) {
+                self.controllers.agents.resume(Awaited::Node(node), self.now);
+            }
+        }
+        if !spared.is_empty() {
+            let kind = nodes.kinds().pod;
+            self.add_note(kind, Unsimulated::RepeatedEvictions);
+        }
     }
 
     /// Calls `run` with the node controllers and kubelets. Returns `None` if no node controller is enabled.

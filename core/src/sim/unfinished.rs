@@ -293,6 +293,6 @@ fn pending_reason(cx: &mut ReconcileContext<'_>, pod: &Object) -> PendingReason 
         Some(StartupBlocker::VolumeInUse(holder)) => PendingReason::VolumeInUse(holder),
         Some(StartupBlocker::NodeMissing) => PendingReason::NodeMissing,
         Some(StartupBlocker::KeyMissing) => PendingReason::KeyMissing,
-        Some(StartupBlocker::TemplateUnready { .. }) => PendingReason::Other,
+        Some(StartupBlocker::AlwaysEvicted | StartupBlocker::TemplateUnready { .. }) => PendingReason::Other,
     }
 }

@@ -17,6 +17,7 @@ pub fn describe_run_note(note: &RunNote, cluster: &Cluster, lang: Lang) -> Strin
     let kind = cluster.names.text(cluster.kinds.get(note.kind).kind);
     let field = match &note.subject {
         Unsimulated::Preemption => return tr!(lang, note_preemption).to_owned(),
+        Unsimulated::RepeatedEvictions => return tr!(lang, note_repeated_evictions).to_owned(),
         Unsimulated::Gap(gap) => return tr!(lang, note_gap, gap = *gap, kind = kind),
         Unsimulated::StoredField(field) => {
             return tr!(

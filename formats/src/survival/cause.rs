@@ -102,7 +102,9 @@ impl Cause {
             .filter(|node| is_down || !is_ready(&node.facts) && !nodes.has_returned(name))
         else {
             let is_stuck = world.is_start_blocked(pod) && !world.awaits_containers(pod);
-            return if is_stuck || Cause::of_failing_probe(world, pod).is_some() {
+            return if world.is_always_evicted(pod) && members.is_pinned_replacement(pod) {
+                Cause::Pinned(cluster.names.text(name).to_owned())
+            } else if is_stuck || Cause::of_failing_probe(world, pod).is_some() {
                 Cause::Pending("", String::new())
             } else {
                 Cause::Starting
@@ -197,6 +199,9 @@ impl Cause {
         Some(match reason {
             PendingReason::VolumeInUse(holder) => Cause::Pending("in-use", text(holder.name)),
             PendingReason::NodeMissing => Cause::Pending("missing-node", text(node_of(pod))),
+            PendingReason::Other if world.is_always_evicted(pod) => {
+                Cause::Pending("evicted", text(node_of(pod)))
+            }
             PendingReason::KeyMissing => {
                 let missing = world.missing_key(pod)?;
                 Cause::Pending(

@@ -135,6 +135,7 @@ impl Cause {
             Cause::Pending(id, _) if id.starts_with("refused") => ("not-created", "controller"),
             Cause::Pending("missing-key", _) => ("configuration", "rollout"),
             Cause::Pending("missing-node", _) => ("pinned", "zone-failure#case-no-node"),
+            Cause::Pending("evicted", _) => ("taints", "heartbeats"),
             Cause::Pending("in-use", _) => ("attached", "rollout"),
             Cause::Pending("probe", _) => ("unready", "rollout"),
             Cause::Pending("missing-storage" | "missing-volume", _) => ("unbound", "claims"),

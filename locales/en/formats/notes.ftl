@@ -136,6 +136,7 @@ note_idle_daemon_set = { $object } is idle, and neither replaces nor adds Pods. 
 note_idle_pod_labels = { $object } is idle, and neither replaces nor adds Pods. One of its Pods has labels that it does not select, so give all of its Pods the same "app" label.
 note_approximated_name = An earlier release generated the name { $name }, and its Pod cannot be determined. The name now stands for { $reference }, where the number counts the workload's Pods in the order of their creation. In a file, write that form to choose the Pod yourself.
 note_preemption = A Pod lacks room, and Pods of lower priority are running. The real scheduler may preempt them, which is not simulated.
+note_repeated_evictions = A NoExecute taint evicts each replacement of a Pod, and a real cluster would go on replacing it. The simulation stops evicting it after three rounds, until a taint changes or you act.
 note_removed_api_version = A real cluster refuses { $object }, because it no longer serves { $version }. Use apps/v1, which requires spec.selector.
 note_gap = { $gap ->
     [absent] The dump does not show which objects of the kind { $kind } exist, so no Pod waits for one. In a real cluster, a Pod can. Add that kind to the dump.

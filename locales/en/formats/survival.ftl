@@ -71,6 +71,7 @@ survival_cause = { $cause ->
     [refused-quota] { $detail } has no room for another Pod.
     [missing-key] The key { $detail } is missing.
     [missing-node] Its nodeName is { $detail }, which does not exist.
+    [evicted] A NoExecute taint on { $detail } evicts each replacement before it is ready.
     [in-use] { $detail } uses its disk on another node. One disk needs one replica and the Recreate strategy.
     [probe] Its { $detail } probe fails.
     [missing-storage] { $detail } is missing.

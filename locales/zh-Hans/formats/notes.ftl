@@ -84,6 +84,7 @@ note_idle_daemon_set = { $object } 处于闲置状态，既不替换也不添加
 note_idle_pod_labels = { $object } 处于闲置状态，既不替换也不添加 Pod。它有一个 Pod 的标签不被它选中，请为它的所有 Pod 设置相同的“app”标签。
 note_approximated_name = 名称 { $name } 由较早的版本生成，无法确定它对应哪个 Pod。该名称现在表示 { $reference }，其中的数字是该工作负载的 Pod 按创建顺序的编号。在文件中，可以用这种写法自行指定 Pod。
 note_preemption = 有 Pod 缺少空间，而优先级更低的 Pod 正在运行。真实的调度器可能会抢占它们，这里不模拟抢占。
+note_repeated_evictions = NoExecute 污点会驱逐某个 Pod 的每个替代 Pod，真实集群会不断地替换它。模拟在三轮之后停止驱逐它，直到污点发生变化或你执行操作。
 note_removed_api_version = 真实集群会拒绝 { $object }，因为它不再提供 { $version }。请改用 apps/v1，该版本要求有 spec.selector。
 note_gap = { $gap ->
     [absent] 转储没有表明存在哪些 { $kind } 对象，因此没有 Pod 会等待它们。在真实集群中，Pod 可能会等待。请把该类别加入转储。

@@ -69,6 +69,7 @@ survival_cause = { $cause ->
     [refused-quota] { $detail } 已容不下更多 Pod。
     [missing-key] 缺少键 { $detail }。
     [missing-node] 它的 nodeName 是 { $detail }，而该节点不存在。
+    [evicted] { $detail } 上的 NoExecute 污点在每个替代 Pod 就绪之前就将其驱逐。
     [in-use] { $detail } 正在另一个节点上使用它的磁盘。一块磁盘要求单副本和 Recreate 策略。
     [probe] 它的 { $detail } 探针失败。
     [missing-storage] { $detail } 不存在。

@@ -17,6 +17,7 @@ mod pod_queue;
 mod pods;
 mod race;
 mod rate_limited_queue;
+mod repeats;
 mod taint_eviction;
 mod taints;
 mod tolerations;

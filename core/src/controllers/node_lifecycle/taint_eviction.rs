@@ -1,4 +1,5 @@
 use super::lifecycle::{move_to_front, node_of, pod_key};
+use super::repeats::{Repeats, SparedPod};
 use super::{NodeContext, names_if_comparison_operators_enabled, taints, tolerated_for};
 use crate::model::{
     Change, Cluster, DeleteOptions, Digester, EventReason, NodeEffect, NodeSwitches, Patch, PatchForm, PodId,
@@ -64,6 +65,7 @@ pub struct TaintEviction {
     started_deletions: VecDeque<PodId>,
     /// The number of pods deleted (ME-7).
     deletion_count: u64,
+    repeats: Repeats,
     /// The time of the initial sync, if the controller is assumed to have been running before it. For timers created
     /// during that sync, the toleration time counts from the earliest `timeAdded` of the node's taints.
     pub(super) initial_sync_time: Option<Time>,
@@ -88,6 +90,7 @@ impl TaintEviction {
             queued_pods: Set::default(),
             started_deletions: VecDeque::new(),
             deletion_count: 0,
+            repeats: Repeats::default(),
             initial_sync_time: None,
         }
     }
@@ -128,6 +131,9 @@ impl TaintEviction {
     pub fn work_on_next_node(&mut self, cx: &mut NodeContext<'_>) -> Option<Name> {
         let name = self.node_queue.pop_front()?;
         self.queued_nodes.swap_remove(&name);
+        // The pods of this node are processed below.
+        self.repeats.spared.retain(|pod| pod.node != name);
+        self.resume_repeats();
         let Some(node) = cx.stores.node(name).cloned() else {
             self.tainted_nodes.swap_remove(&name);
             return Some(name);
@@ -174,11 +180,18 @@ impl TaintEviction {
         let start_time = start_time
             .filter(|_| self.initial_sync_time == Some(now))
             .map_or(now, |start_time| start_time.min(now));
-        let Some(toleration_time) = tolerated_for(
+        let toleration_time = tolerated_for(
             tolerations(pod),
             taints,
             names_if_comparison_operators_enabled(cx.cluster),
-        ) else {
+        );
+        if toleration_time.is_none_or(|time| time >= Duration::ZERO)
+            && !self.work_entries.contains_key(&id)
+            && self.repeats.spares(pod, &cx.cluster.names)
+        {
+            return;
+        }
+        let Some(toleration_time) = toleration_time else {
             self.cancel_work(cx, id);
             self.add_work(cx, id, now, Duration::ZERO);
             return;
@@ -247,6 +260,7 @@ impl TaintEviction {
     ///
     /// Up to 1.34, a timer that is already due still deletes the pod, although it is reported as cancelled.
     fn cancel_work(&mut self, cx: &mut NodeContext<'_>, id: PodId) {
+        self.repeats.forget(id);
         let entry = self.work_entries.swap_remove(&id);
         if let Some(WorkEntry::Waiting { timer_key, .. }) = entry {
             // Since 1.35, cancelling also stops a timer that is already due.
@@ -311,6 +325,9 @@ impl TaintEviction {
     /// pauses.
     fn delete_pod(&mut self, cx: &mut NodeContext<'_>, id: PodId) -> Duration {
         self.record_pod_event(cx, id, Name::EMPTY, EventReason::MarkingForDeletion);
+        if let Some(pod) = cx.stores.pod(id.namespace, id.name) {
+            self.repeats.record_eviction(pod);
+        }
         let (start, mut retry_time) = (cx.now, Duration::ZERO);
         let mut succeeded = false;
         for _ in 0..DELETE_TRIES {
@@ -335,6 +352,20 @@ impl TaintEviction {
     fn record_pod_event(&self, cx: &mut NodeContext<'_>, id: PodId, uid: Name, reason: EventReason) {
         let key = pod_key(cx, id);
         taints::record_event(cx, key, uid, reason);
+    }
+
+    /// The pods that are not evicted, because their evictions would only repeat.
+    pub(crate) fn spared_pods(&self) -> &[SparedPod] {
+        &self.repeats.spared
+    }
+
+    /// Lets those evictions go on, after a change that may give them another outcome.
+    pub(super) fn resume_repeats(&mut self) {
+        for pod in core::mem::take(&mut self.repeats).spared {
+            if self.queued_pods.insert((pod.id, pod.node)) {
+                self.pod_queue.push_back((pod.id, pod.node));
+            }
+        }
     }
 
     /// When the next timer fires.
@@ -426,6 +457,9 @@ impl TaintEviction {
         }
         for pod in &self.started_deletions {
             digester.name(names, pod.name);
+        }
+        for pod in &self.repeats.spared {
+            digester.name(names, pod.id.name);
         }
         // The map is unordered, so use an order-independent sum.
         let tainted_nodes = self.tainted_nodes.iter();

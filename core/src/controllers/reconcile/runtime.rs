@@ -47,6 +47,8 @@ pub(crate) struct Reconcilers {
     job_finish_times: Map<Name, Time>,
     /// See [`ReconcileContext::pod_start_times`].
     pub(crate) pod_start_times: Map<Name, Time>,
+    /// See [`ReconcileContext::always_evicted`].
+    pub(crate) always_evicted: Map<Name, Name>,
     /// See [`ReconcileContext::abandoned_disks`].
     pub(crate) abandoned_disks: Map<Name, AbandonedDisk>,
     /// See [`ReconcileContext::epoch_unix_s`].
@@ -158,6 +160,7 @@ impl Reconcilers {
             node_infos: &mut self.node_infos,
             job_finish_times: &mut self.job_finish_times,
             pod_start_times: &self.pod_start_times,
+            always_evicted: &self.always_evicted,
             abandoned_disks: &self.abandoned_disks,
             epoch_unix_s: self.epoch_unix_s,
             plan: Plan::default(),

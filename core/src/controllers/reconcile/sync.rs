@@ -37,6 +37,8 @@ pub(crate) struct ReconcileContext<'a> {
     pub(crate) job_finish_times: &'a mut Map<Name, Time>,
     /// When the start delay of each pod that the run starts ends, by its UID.
     pub(crate) pod_start_times: &'a Map<Name, Time>,
+    /// The node of each pod that [is always evicted](crate::sim::World::is_always_evicted), by the pod's UID.
+    pub(crate) always_evicted: &'a Map<Name, Name>,
     /// The zonal volumes that were left attached to a failed or deleted node, by the UIDs of their claims.
     pub(crate) abandoned_disks: &'a Map<Name, AbandonedDisk>,
     /// The Unix time at [`Time::START`], if it is known.

@@ -410,6 +410,13 @@ impl Nodes {
         self.eviction.as_ref()
     }
 
+    /// See [`TaintEviction::resume_repeats`].
+    pub(crate) fn resume_repeated_evictions(&mut self) {
+        if let Some(eviction) = &mut self.eviction {
+            eviction.resume_repeats();
+        }
+    }
+
     /// Sets whether the node's heartbeats report memory pressure.
     pub(crate) fn set_memory_pressure(&mut self, node: Name, is_under_pressure: bool) {
         if let Some(kubelets) = &mut self.kubelets {
