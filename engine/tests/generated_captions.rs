@@ -378,11 +378,7 @@ steps:
 }
 
 #[test]
-fn endless_replacements_on_a_failed_node_are_explained() {
+fn figure_with_endless_replacements_on_a_failed_node_ends() {
     let figure = "tree: |\n  Node/a\n  Node/b\n  Deployment/web replicas=1 node=a\nsteps: [{ fail: a }]";
-    let error = read_strictly(figure).err().unwrap();
-    assert!(
-        error.contains("sends each replacement to the failed node a"),
-        "{error}"
-    );
+    assert_eq!(read_strictly(figure).err(), None);
 }

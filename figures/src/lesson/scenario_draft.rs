@@ -440,27 +440,7 @@ impl ScenarioDraft {
     }
 
     fn describe(&self, error: &FigureError) -> LessonError {
-        let is_endless = matches!(error, FigureError::TooManySteps(_));
-        LessonError::new(self.path_in_file(""), |lang| error.describe(lang)).with_causes(Vec::from_iter(
-            is_endless.then(|| self.endless_replacement()).flatten(),
-        ))
-    }
-
-    /// Names a workload whose replacements all go to one node, if a step fails that node.
-    fn endless_replacement(&self) -> Option<LessonError> {
-        let actions = self.actions();
-        self.manifests().find_map(|(field, manifest)| {
-            let node = manifest["spec"]["template"]["spec"]["nodeName"].as_str()?;
-            let name = manifest["metadata"]["name"].as_str()?;
-            let has_failed = actions
-                .iter()
-                .any(|action| action["fault"]["nodeOutage"]["node"] == node);
-            has_failed.then(|| {
-                LessonError::new(self.path_in_file(&field), |lang| {
-                    tr!(lang, lesson_endless_replacement, name = name, node = node)
-                })
-            })
-        })
+        LessonError::new(self.path_in_file(""), |lang| error.describe(lang))
     }
 
     /// The causes of outages affect only pictures, so a parsed [`Scenario`] does not have them.

@@ -155,7 +155,6 @@ lesson_note_nodes_view = { $topic ->
 lesson_warning_unchanged_picture = This step changes nothing that the picture shows. If that is your point, add "unchanged: true". Otherwise check its command, use "pin" to draw the field that it changes, or choose another view.
 lesson_warning_hidden_rejection = The API server refuses the request for { $object } with status { $code }, and no step shows that. Correct the request, or add "at: refused" to its step, which can show one refusal. The response is: { $message }
 lesson_warning_undrawn_object = The caption names { $object }, which the { $view } view does not draw. Set "view: deletion" under "lesson", or change the caption.
-lesson_endless_replacement = The Pods of { $name } are evicted and replaced without end, because the nodeName of its template, which the mark "node=" sets, sends each replacement to the failed node { $node }. To choose only where they start, write the Pods below the workload, and mark those.
 lesson_warning_tied_to_node = The Pods of { $kind } { $name } return to the drained node { $node }, because its template has a nodeName, which the mark "node=" sets. To choose only where they start, write the Pods below the workload, and mark those.
 lesson_warning_empty_budget = PodDisruptionBudget { $name } selects no Pod. Put it in the namespace of its Pods, and select their labels. In a tree, the mark "app=" does that.
 lesson_existing_pods = A Pod may already be gone, or not exist yet. At that moment, you can name these Pods: { $pods }.

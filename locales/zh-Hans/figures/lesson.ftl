@@ -146,7 +146,6 @@ lesson_note_nodes_view = { $topic ->
 lesson_warning_unchanged_picture = 这一步没有改变图中显示的任何内容。如果这正是你的本意，请加上“unchanged: true”。否则请检查它的命令，用“pin”画出它修改的字段，或者换一种视图。
 lesson_warning_hidden_rejection = API 服务器以状态码 { $code } 拒绝了针对 { $object } 的请求，但没有任何步骤显示这一点。请修正该请求，或者在它的步骤中加上“at: refused”。每个步骤只能显示一次拒绝。响应是：{ $message }
 lesson_warning_undrawn_object = 说明文字提到了 { $object }，但 { $view } 视图不会画出它。请在“lesson”下设置“view: deletion”，或者修改说明文字。
-lesson_endless_replacement = { $name } 的 Pod 会被无休止地驱逐和替换，因为其模板的 nodeName（标记“node=”会设置该字段）把每个替代 Pod 都送到故障节点 { $node } 上。如果只想指定 Pod 最初所在的节点，请把 Pod 写在工作负载下面，并给这些 Pod 加上标记。
 lesson_warning_tied_to_node = { $kind } { $name } 的 Pod 会回到被腾空的节点 { $node } 上，因为它的模板带有 nodeName（标记“node=”会设置该字段）。如果只想指定 Pod 最初所在的节点，请把 Pod 写在工作负载下面，并给这些 Pod 加上标记。
 lesson_warning_empty_budget = PodDisruptionBudget { $name } 没有选中任何 Pod。请把它放在这些 Pod 所在的命名空间中，并选择这些 Pod 的标签。在树中，可以使用标记“app=”。
 lesson_existing_pods = Pod 可能已经消失，也可能尚未创建。在那一刻，可以指定这些 Pod：{ $pods }。
