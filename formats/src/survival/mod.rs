@@ -8,6 +8,7 @@ mod census;
 mod counts;
 mod nodes;
 mod text;
+mod together;
 mod unknown;
 mod unstarted;
 mod wait;
