@@ -56,5 +56,6 @@ mod taint_race;
 mod typed_trees;
 mod upgrade;
 mod wrong_figures;
+mod zone_input;
 mod zone_recordings;
 mod zone_table;

@@ -63,7 +63,7 @@ fn start_application(
     options: &InputOptions,
 ) -> Result<Scenario, LoadError> {
     let mut file = json!({ "kubeloupe": "v2" });
-    let notes = application.add_to(&mut file);
+    let unstored = application.add_to(&mut file);
     if !options.zones.is_null() {
         file["zones"] = options.zones.clone();
     } else if options.assumes_nothing && !has_nodes {
@@ -88,7 +88,7 @@ fn start_application(
         place: Box::default(),
         ..error
     })?;
-    scenario.notes.extend(notes);
+    unstored.add_to(&mut scenario);
     Ok(scenario)
 }
 

@@ -175,6 +175,25 @@ impl Note {
 
 #[doc(hidden)]
 impl Note {
+    /// The name of the file that was not read completely, or an empty string.
+    pub(crate) fn file(&self) -> &str {
+        match self {
+            Note::FileSkipped(error) => &error.place.source,
+            Note::Warning(Warning { place, .. })
+            | Note::Skipped { place, .. }
+            | Note::IncompleteDiscovery { place, .. } => &place.source,
+            Note::FilesPassedOver { first, .. } => first,
+            Note::Import(note) => match &**note {
+                ImportNote::Skipped { place, .. } | ImportNote::Duplicate { ignored: place, .. } => {
+                    &place.file
+                }
+                ImportNote::Unreadable { file, .. } => file,
+                _ => "",
+            },
+            _ => "",
+        }
+    }
+
     /// The cause, if this is a [`Note::Warning`].
     pub fn warning(&self) -> Option<&WarningKind> {
         match self {

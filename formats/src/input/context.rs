@@ -87,6 +87,9 @@ pub(crate) trait DocumentSink<'n> {
         result
     }
 
+    /// Reports the template that Helm names above the next document. A document marker reports an empty path.
+    fn set_template(&mut self, _path: &[u8]) {}
+
     /// Reports how many bytes of the current file's text were read, and its size as far as that is known.
     fn measure(&mut self, _read: u64, _size: u64) {}
 

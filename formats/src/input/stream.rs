@@ -161,8 +161,12 @@ impl Stream {
         } else if line.starts_with(b"--- ") && line.len() > 5 && json::starts_document(lookahead) {
             // Consume only the `---`, so that the JSON after it is read next.
             length = 3;
-        } else if is_bare_marker(line) || line.starts_with(b"#") || line.starts_with(b"%YAML") {
-            // Skip a document marker, a comment or a YAML directive.
+        } else if is_bare_marker(line) {
+            documents.set_template(b"");
+        } else if let Some(path) = line.strip_prefix(b"# Source: ") {
+            documents.set_template(path.trim_ascii());
+        } else if line.starts_with(b"#") || line.starts_with(b"%YAML") {
+            // Skip a comment or a YAML directive.
         } else if line.starts_with(b"strict digraph") || line.starts_with(b"digraph ") {
             (self.state, length) = (State::Graph, 0);
         } else if is_fence(line) {

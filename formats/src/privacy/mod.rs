@@ -179,8 +179,8 @@ impl Filter {
             }
         }
         // A parser's message can quote the input.
-        if let Some(message) = note.pointer_mut("/unreadable/message") {
-            *message = json!(Lang::ALL.map(|lang| tr!(lang, privacy_unreadable_input)));
+        if let Some(unreadable) = note.get_mut("unreadable") {
+            *unreadable = json!({ "message": Lang::ALL.map(|lang| tr!(lang, privacy_unreadable_input)) });
         }
         self.has_omitted |= *note != before;
     }

@@ -295,7 +295,7 @@ fn read_files(
         )?;
         file.manifests.extend(ListedManifest::all_in(objects));
         file.imported.extend(application.imported);
-        file.accumulator.notes.extend(application.notes);
+        file.accumulator.notes.extend(application.unstored.notes);
         return Ok(());
     }
     for (name, bytes) in listed {

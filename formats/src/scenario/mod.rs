@@ -99,6 +99,9 @@ pub struct Scenario {
     pub expectations: Vec<Expectation>,
     /// Notes about what was assumed, generated or skipped while reading the scenario.
     pub notes: Vec<Note>,
+    /// Where the objects of opened manifests came from.
+    #[doc(hidden)]
+    pub places: Arc<application::Places>,
     /// The wall-clock time of simulated time 0.
     pub epoch: Epoch,
 }

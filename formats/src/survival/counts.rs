@@ -1,6 +1,6 @@
 //! Counts the workloads by their results, for one line above a picture.
 
-use super::{Cause, Severity, Survival, Verdict};
+use super::{Cause, Severity, Survival, UnknownReason, Verdict};
 use crate::text::Lang;
 use kubeloupe_core::object::{Duration, Time};
 
@@ -35,9 +35,10 @@ impl Survival {
                     .any(|unknown| verdict.workload.is(&unknown.object))
         };
         let unlisted = unknowns.iter().filter(|unknown| {
-            verdicts
-                .iter()
-                .all(|verdict| !verdict.workload.is(&unknown.object))
+            unknown.reason != UnknownReason::Unreadable
+                && verdicts
+                    .iter()
+                    .all(|verdict| !verdict.workload.is(&unknown.object))
         });
         let unknown_count = unlisted.count() + verdicts.iter().filter(|verdict| is_unknown(verdict)).count();
         // A DaemonSet needs no Pod for a node that is down.

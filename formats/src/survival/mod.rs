@@ -18,7 +18,7 @@ pub use counts::{format_rounded_wait, round_wait};
 pub(crate) use nodes::{Disruption, NodeState};
 pub(crate) use text::WorkloadReport;
 pub use text::{Severity, Verdict, describe_kept_nodes, describe_too_large, format_wait};
-pub use unknown::{Unknown, UnknownReason};
+pub use unknown::{Unknown, UnknownReason, unread_input};
 pub use unstarted::{describe_pending_pod, describe_unstarted, find_unstarted};
 pub use wait::Wait;
 
@@ -118,9 +118,13 @@ impl WorkloadState {
 }
 
 impl Survival {
-    /// Adds the workloads that were skipped while the input was read.
+    /// Adds the workloads that were skipped while the input was read, and one entry for all unread input.
     pub fn note_skipped_input(&mut self, notes: &[Note]) {
         self.unknowns.extend(Unknown::of_notes(notes));
+        if !unread_input(notes).is_empty() {
+            self.unknowns
+                .push(Unknown::new(ObjectRef::default(), UnknownReason::Unreadable));
+        }
     }
 
     /// Call this after each step.

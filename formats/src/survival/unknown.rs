@@ -2,7 +2,7 @@
 
 use super::census::{self, Members, SIMULATED_KINDS};
 use crate::dump::Note;
-use crate::error::imported::{Defect, ImportNote};
+use crate::error::imported::{Defect, FileLine, ImportNote, Subject};
 use crate::text::Lang;
 use crate::wire::reference::ObjectRef;
 use kubeloupe_core::Set;
@@ -47,6 +47,9 @@ const CONFIGURATION_KINDS: [(&str, &str); 18] = [
     ("traefik.io", ""),
 ];
 
+/// The kinds that have no Pods, but decide how many Pods of a workload run.
+const WORKLOAD_POLICY_KINDS: [&str; 3] = ["HorizontalPodAutoscaler", "PodDisruptionBudget", "ScaledObject"];
+
 /// The sources of a Pod's volume that attach a disk.
 const DISK_SOURCES: &str = "awsElasticBlockStore azureDisk cinder fc flexVolume flocker gcePersistentDisk iscsi \
     photonPersistentDisk portworxVolume rbd scaleIO storageos vsphereVolume";
@@ -54,7 +57,7 @@ const DISK_SOURCES: &str = "awsElasticBlockStore azureDisk cinder fc flexVolume 
 /// An object whose result cannot be told from the input.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Unknown {
-    /// It is empty if the input does not even name the object.
+    /// It is empty for [`UnknownReason::Unreadable`].
     pub object: ObjectRef,
     /// The API group of a custom resource.
     pub group: String,
@@ -69,10 +72,10 @@ pub enum UnknownReason {
     OperatorPods,
     /// It has a mistake, and is not simulated.
     Skipped,
-    /// A part of the input could not be read.
+    /// It is defined twice with different contents. These are the places of the used and the ignored definition.
+    Duplicate(Box<[FileLine; 2]>),
+    /// There is [`unread_input`]. This is about no object.
     Unreadable,
-    /// The files must be rendered by another tool.
-    Unrendered,
     /// The dump lacks its spec or some of its Pods.
     Incomplete,
     /// These hold the name of a claim.
@@ -94,7 +97,7 @@ impl UnknownReason {
             Self::OperatorPods => "operator-pods",
             Self::Skipped => "skipped",
             Self::Unreadable => "unreadable",
-            Self::Unrendered => "unrendered",
+            Self::Duplicate(_) => "duplicate",
             Self::Incomplete => "incomplete",
             Self::AssumedClaim(_) => "assumed-claim",
             Self::MissingClaim(_) => "missing-claim",
@@ -109,6 +112,10 @@ impl UnknownReason {
     pub fn describe(&self, count: usize, lang: Lang) -> String {
         let claim = match self {
             Self::Unsimulated(reason) => return tr!(lang, survival_unsimulated, reason = *reason),
+            Self::Duplicate(places) => {
+                let (used, ignored) = (places[0].describe(lang), places[1].describe(lang));
+                return tr!(lang, survival_duplicate, used = used, ignored = ignored);
+            }
             Self::AssumedClaim(name) | Self::MissingClaim(name) | Self::MissingVolume(name) => name,
             _ => "",
         };
@@ -123,7 +130,7 @@ impl UnknownReason {
 }
 
 impl Unknown {
-    fn new(object: ObjectRef, reason: UnknownReason) -> Self {
+    pub(super) fn new(object: ObjectRef, reason: UnknownReason) -> Self {
         Unknown {
             object,
             group: String::new(),
@@ -131,30 +138,21 @@ impl Unknown {
         }
     }
 
-    /// The workloads that were skipped while the input was read, and the parts of it that may have had some.
+    /// The workloads that were skipped while the input was read, or that it defines in different ways.
     pub fn of_notes(notes: &[Note]) -> Vec<Self> {
-        let unknowns = notes.iter().filter_map(|note| match note.imported() {
-            Some(ImportNote::Skipped { object, cause, .. }) => {
-                let kind = match cause {
-                    Defect::UnknownKind(Some(meant)) => meant.rsplit(' ').next(),
-                    _ => object.split(' ').next(),
-                }?;
-                let has_pods = SIMULATED_KINDS.iter().chain([&POD]).any(|known| known.1 == kind);
-                (has_pods || built_in_effect(kind).is_none()).then(|| match ObjectRef::parse(object) {
-                    Some(object) => Unknown::new(object, UnknownReason::Skipped),
-                    None => Unknown::new(ObjectRef::default(), UnknownReason::Unreadable),
-                })
+        let mut unknowns = Vec::<Self>::new();
+        for note in notes {
+            let Gap::Workload(mut unknown) = Gap::of(note) else {
+                continue;
+            };
+            if unknown.object.namespace.is_empty() && unknown.reason != UnknownReason::Skipped {
+                unknown.object.namespace = target_namespace(notes).to_owned();
             }
-            Some(ImportNote::Unrendered { .. }) => {
-                Some(Unknown::new(ObjectRef::default(), UnknownReason::Unrendered))
+            if unknowns.iter().all(|other| other.object != unknown.object) {
+                unknowns.push(unknown);
             }
-            _ => (note.is_missing_input())
-                .then(|| Unknown::new(ObjectRef::default(), UnknownReason::Unreadable)),
-        });
-        unknowns.fold(Vec::new(), |mut distinct, unknown| {
-            distinct.extend((!distinct.contains(&unknown)).then_some(unknown));
-            distinct
-        })
+        }
+        unknowns
     }
 
     /// The workloads for which a run has met something that is not simulated.
@@ -250,6 +248,81 @@ impl Unknown {
             ),
         }
     }
+}
+
+/// The distinct files and folders that could add or change a workload, and were not read or not used. An empty name
+/// stands for input whose file is not known.
+pub fn unread_input(notes: &[Note]) -> Vec<String> {
+    let mut names = Vec::new();
+    let mut add = |name: &str| {
+        if !names.iter().any(|other| other == name) {
+            names.push(name.to_owned());
+        }
+    };
+    for note in notes {
+        match note.imported() {
+            Some(ImportNote::Unrendered { paths, .. }) if paths.is_empty() => add(""),
+            Some(ImportNote::Unrendered { paths, .. }) => paths.iter().for_each(|path| add(path)),
+            _ if matches!(Gap::of(note), Gap::Unread) => add(note.file()),
+            _ => {}
+        }
+    }
+    names
+}
+
+/// What the results lack because of a note.
+enum Gap {
+    None,
+    Workload(Unknown),
+    Unread,
+}
+
+impl Gap {
+    fn of(note: &Note) -> Self {
+        let (object, meant, reason) = match note.imported() {
+            Some(ImportNote::Skipped { object, cause, .. }) => match cause {
+                Defect::UnknownKind(Some(meant)) => {
+                    (object, meant.rsplit(' ').next(), UnknownReason::Skipped)
+                }
+                _ => (object, None, UnknownReason::Skipped),
+            },
+            Some(ImportNote::Duplicate {
+                object,
+                used,
+                ignored,
+                differs: true,
+            }) => (
+                object,
+                None,
+                UnknownReason::Duplicate([used.clone(), ignored.clone()].into()),
+            ),
+            _ if note.is_missing_input() => return Gap::Unread,
+            _ => return Gap::None,
+        };
+        let kind = meant.or(object.split(' ').next()).unwrap_or_default();
+        let has_pods = SIMULATED_KINDS.iter().chain([&POD]).any(|known| known.1 == kind);
+        let may_have_pods = reason == UnknownReason::Skipped && built_in_effect(kind).is_none();
+        if WORKLOAD_POLICY_KINDS.contains(&kind) {
+            Gap::Unread
+        } else if has_pods || may_have_pods {
+            ObjectRef::parse(object).map_or(Gap::Unread, |object| Gap::Workload(Unknown::new(object, reason)))
+        } else {
+            Gap::None
+        }
+    }
+}
+
+/// The namespace of the manifests that state none.
+fn target_namespace(notes: &[Note]) -> &str {
+    for note in notes {
+        if let Some(ImportNote::Assumed(assumption)) = note.imported()
+            && let Subject::TargetNamespace { name, .. } = &assumption.subject
+            && assumption.enabled
+        {
+            return name;
+        }
+    }
+    "default"
 }
 
 fn is_configuration(group: &str, kind: &str) -> bool {

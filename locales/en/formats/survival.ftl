@@ -161,8 +161,7 @@ survival_unknown_reason = { $reason ->
         [1] It has a mistake, so it is not simulated.
        *[other] They have mistakes, so they are not simulated.
         }
-    [unreadable] A part of the input could not be read, and may have workloads.
-    [unrendered] Some of the files must be rendered first, and may add or change workloads.
+    [unreadable] A part of the input was not read, and may add or change workloads.
     [incomplete] The dump lacks the spec or some of the Pods.
     [assumed-claim] The files lack the claim { $claim }, whose disk may be in one zone.
     [missing-claim] The dump lacks the claim { $claim }, whose disk may be in one zone.
@@ -170,6 +169,7 @@ survival_unknown_reason = { $reason ->
     [inline-disk] The Pods name a disk without a claim, and it may be in one zone.
    *[no-zone] A Pod is on a Node that has no zone label.
     }
+survival_duplicate = It has different definitions in { $ignored } and in { $used }. Open one of them at a time.
 survival_unsimulated = { $reason ->
     [preemption] A Pod may preempt one of lower priority, which is not simulated.
     [scheduler] Another scheduler places the Pods, and is not simulated.

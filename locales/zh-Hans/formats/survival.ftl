@@ -147,8 +147,7 @@ survival_unknown_reason = { $reason ->
     [operator] Operator 可能会为其创建 Pod。
     [operator-pods] 这些 Pod 由 Operator 控制，而 Operator 没有被模拟。
     [skipped] 其清单有错误，因此没有被模拟。
-    [unreadable] 部分输入无法读取，其中可能有工作负载。
-    [unrendered] 部分文件需要先渲染，它们可能会添加或修改工作负载。
+    [unreadable] 部分输入没有被读取，它可能会添加或修改工作负载。
     [incomplete] 转储中缺少 spec 或部分 Pod。
     [assumed-claim] 文件中缺少申领 { $claim }，它的磁盘可能只属于一个可用区。
     [missing-claim] 转储中缺少申领 { $claim }，它的磁盘可能只属于一个可用区。
@@ -156,6 +155,7 @@ survival_unknown_reason = { $reason ->
     [inline-disk] Pod 未通过申领而直接使用了磁盘，它可能只属于一个可用区。
    *[no-zone] 有 Pod 位于没有可用区标签的 Node 上。
     }
+survival_duplicate = 它在 { $ignored } 和 { $used } 中的定义不同。请每次只打开其中一个。
 survival_unsimulated = { $reason ->
     [preemption] 某个 Pod 可能抢占优先级更低的 Pod，而抢占没有被模拟。
     [scheduler] 这些 Pod 由另一个调度器放置，而它没有被模拟。

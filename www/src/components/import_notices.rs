@@ -37,6 +37,7 @@ pub fn ImportNotices() -> Html {
             tool,
             commands,
             is_packed,
+            ..
         } => Some(html! {
             <div class="unrendered" role="status">
                 <p>{tool.advice(*is_packed, lang)}</p>

@@ -60,7 +60,7 @@ impl Default for DocumentStore {
     fn default() -> Self {
         let editor = Editor::new(Document::new(Setup::new(Start::Applied(
             Default::default(),
-            Vec::new(),
+            Default::default(),
         ))));
         DocumentStore {
             state: Observable::new(DocumentState::of(&editor)),

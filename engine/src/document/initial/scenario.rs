@@ -81,6 +81,7 @@ impl InitialState {
             max_steps: Limit::Steps.default_value(),
             expectations: Vec::new(),
             notes: self.notes,
+            places: Arc::default(),
             epoch: self.epoch,
         }
     }

@@ -40,6 +40,9 @@ pub enum ImportNote {
         commands: Vec<String>,
         /// Whether an archive must be unpacked first.
         is_packed: bool,
+        /// The folders that the commands render, or the first file with a template.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        paths: Vec<String>,
     },
     /// Nothing else is kept of the object, because it may be a Secret.
     Skipped {
@@ -58,6 +61,8 @@ pub enum ImportNote {
     /// Objects may be missing. The message is in each language.
     Unreadable {
         message: [String; 2],
+        #[serde(default, skip_serializing_if = "String::is_empty")]
+        file: String,
     },
     Duplicate {
         object: String,

@@ -18,7 +18,7 @@ fn list(items: &[String], lang: Lang) -> String {
 }
 
 impl FileLine {
-    fn describe(&self, lang: Lang) -> String {
+    pub(crate) fn describe(&self, lang: Lang) -> String {
         let line = tr!(lang, error_place_line, line = self.line.to_string());
         [self.file.as_str(), &line].join(lang.comma())
     }
@@ -59,6 +59,7 @@ impl ImportNote {
                 tool,
                 commands,
                 is_packed,
+                ..
             } => {
                 let commands = Vec::from_iter(commands.iter().map(|command| format!("`{command}`")));
                 format!("{} {}", tool.advice(*is_packed, lang), list(&commands, lang))
@@ -98,7 +99,7 @@ impl ImportNote {
                     ),
                 }
             }
-            Self::Unreadable { message } => message[lang as usize].clone(),
+            Self::Unreadable { message, .. } => message[lang as usize].clone(),
             Self::Duplicate {
                 object,
                 used,

@@ -48,6 +48,8 @@ pub(super) struct Collection {
 #[derive(Default)]
 struct FileSummary {
     bytes: u64,
+    /// The template that Helm names above the current document.
+    template: String,
     has_written_object: bool,
     has_written_workload: bool,
     /// Whether it shows a cluster at work by more than its Nodes.
@@ -153,6 +155,7 @@ impl Collector<'_, '_> {
         found.entries.push(Entry {
             manifest,
             place,
+            template: found.file.template.clone(),
             fault,
         });
     }
@@ -206,12 +209,19 @@ impl<'n> DocumentSink<'n> for Collector<'_, 'n> {
             Err(error) if matches!(error.problem, Problem::Limit { .. }) => return Err(error),
             Err(error) => {
                 let invalid_line = text.lines().nth(error.place.line.saturating_sub(line) as usize);
-                self.found.tools.has_template |= invalid_line.is_some_and(|text| text.contains("{{"));
+                if invalid_line.is_some_and(|text| text.contains("{{")) {
+                    let template = &mut self.found.tools.template;
+                    template.get_or_insert_with(|| error.place.source.clone());
+                }
                 self.found.sources.increment_list_count();
                 self.skip_file(error);
             }
         }
         Ok(())
+    }
+
+    fn set_template(&mut self, path: &[u8]) {
+        self.found.file.template = String::from_utf8_lossy(path).into_owned();
     }
 
     fn measure(&mut self, read: u64, size: u64) {

@@ -20,6 +20,8 @@ pub(super) struct Entry {
     /// It has no values of Secrets.
     pub(super) manifest: Value,
     pub(super) place: FileLine,
+    /// The template that Helm names above the document, or an empty string.
+    pub(super) template: String,
     pub(super) fault: Option<Fault>,
 }
 
@@ -114,6 +116,15 @@ pub(super) fn ready_node(node: &Value) -> Option<Value> {
 }
 
 impl Entry {
+    pub(super) fn name_and_place(&self) -> (String, String) {
+        let place = if self.template.is_empty() {
+            format!("{}:{}", self.place.file, self.place.line)
+        } else {
+            self.template.clone()
+        };
+        (object_name(&self.manifest), place)
+    }
+
     /// Finds the line of the faulty field, if the file consists of this object alone.
     pub(super) fn locate_fault(&mut self, bytes: &[u8]) {
         let source = Source { name: "", bytes };

@@ -9,6 +9,7 @@ mod entry;
 mod files;
 mod lacking;
 mod namespaces;
+mod origin;
 mod reader;
 mod rendering;
 
@@ -18,4 +19,5 @@ pub(super) use files::read_listed;
 pub use files::{find_listed, pack_folder, read_whole};
 pub use lacking::describe_lacks;
 pub(crate) use lacking::{Lack, find_lacks};
+pub use origin::{Origin, Places, Unstored, origin_of};
 pub use reader::{Application, DumpPolicy, ManifestReader};

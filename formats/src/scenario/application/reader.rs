@@ -3,6 +3,7 @@
 use super::collector::{Collection, Collector};
 use super::entry::{Entry, drop_server_fields, is_exported, pod_template, ready_node, remove};
 use super::namespaces::{Scopes, name_of, namespace_of, text};
+use super::origin::{Places, Unstored};
 use crate::catalogue::Lang;
 use crate::dump::{FileSkipReason, Note, Progress};
 use crate::error::imported::{Defect, FileLine, ImportNote, MAX_MANIFEST_BYTES, Tool, object_name};
@@ -47,8 +48,7 @@ pub struct ManifestReader<'a> {
 pub struct Application {
     pub objects: Vec<Value>,
     pub imported: Vec<ImportNote>,
-    /// The notes about text and files without objects, which need not be stored.
-    pub notes: Vec<Note>,
+    pub unstored: Unstored,
 }
 
 impl<'a> ManifestReader<'a> {
@@ -180,7 +180,7 @@ impl<'a> ManifestReader<'a> {
             return Err(failure(note));
         }
 
-        let mut entries = Vec::new();
+        let (mut entries, mut skipped_places) = (Vec::new(), Vec::new());
         for mut entry in found.entries {
             if let Some(bytes) = self.json_files.remove(&entry.place.file) {
                 entry.locate_fault(&bytes);
@@ -193,6 +193,7 @@ impl<'a> ManifestReader<'a> {
                 entries.push(entry);
                 continue;
             };
+            skipped_places.push(entry.name_and_place());
             let is_error = !is_lenient && !matches!(cause, Defect::Missing | Defect::UnknownKind(_));
             let place = FileLine {
                 line: fault.line,
@@ -214,7 +215,18 @@ impl<'a> ManifestReader<'a> {
         }
 
         found.sources.add_summary_notes();
-        let (damaged, notes): (Vec<_>, _) = found.sources.notes.into_iter().partition(Note::is_missing_input);
+        // The links of a dump lead to its other files, but those among manifests can lead anywhere.
+        let is_unread = |note: &Note| {
+            note.is_missing_input()
+                || matches!(
+                    note,
+                    Note::FilesPassedOver {
+                        why: FileSkipReason::Link,
+                        ..
+                    }
+                )
+        };
+        let (damaged, notes): (Vec<_>, _) = found.sources.notes.into_iter().partition(is_unread);
         let cluster = Cluster::default();
         for note in damaged {
             match &note {
@@ -228,6 +240,7 @@ impl<'a> ManifestReader<'a> {
                 _ => {
                     imported.push(ImportNote::Unreadable {
                         message: Lang::ALL.map(|lang| describe_note(&note, &cluster, lang)),
+                        file: note.file().to_owned(),
                     });
                 }
             }
@@ -241,11 +254,16 @@ impl<'a> ManifestReader<'a> {
         }
         let entries = without_duplicates(entries, policy == DumpPolicy::UseNodes, &mut imported);
         imported.extend(entries.iter().filter_map(Entry::fault_note));
+        let mut places = Vec::from_iter(entries.iter().map(Entry::name_and_place));
+        places.append(&mut skipped_places);
         let objects = Vec::from_iter(entries.into_iter().map(|entry| entry.manifest));
         Ok(Some(Application {
             objects,
             imported,
-            notes,
+            unstored: Unstored {
+                notes,
+                places: Places(places).into(),
+            },
         }))
     }
 }
@@ -332,8 +350,8 @@ fn without_duplicates(
 }
 
 impl Application {
-    /// Adds the objects to those of a scenario, in place of its `files`. Returns the notes that it does not store.
-    pub fn add_to(self, file: &mut Value) -> Vec<Note> {
+    /// Adds the objects to those of a scenario, in place of its `files`. Returns what the file does not store.
+    pub fn add_to(self, file: &mut Value) -> Unstored {
         remove(file, "", &["files"]);
         let has_real_nodes =
             (self.imported.iter()).any(|note| matches!(note, ImportNote::DumpNodes { nodes: 1.., .. }));
@@ -342,7 +360,7 @@ impl Application {
         }
         append(file, "objects", self.objects);
         add_notes(file, self.imported);
-        self.notes
+        self.unstored
     }
 }
 

@@ -13,8 +13,8 @@ pub(super) struct ToolFiles {
     kustomizations: BTreeSet<String>,
     /// The folders that another kustomization includes.
     bases: BTreeSet<String>,
-    /// Whether a document that cannot be parsed has `{{`.
-    pub(super) has_template: bool,
+    /// The first file with a document that cannot be parsed and has `{{`.
+    pub(super) template: Option<String>,
 }
 
 impl ToolFiles {
@@ -57,7 +57,7 @@ impl ToolFiles {
         if overlays.is_empty() {
             overlays.extend(&self.kustomizations);
         }
-        let placeholder = (self.has_template && self.charts.is_empty()).then(|| "CHART".to_owned());
+        let placeholder = (self.template.is_some() && self.charts.is_empty()).then(|| "CHART".to_owned());
         let tools = [
             (Tool::Helm, "helm template", Vec::from_iter(charts)),
             (Tool::Kustomize, "kubectl kustomize", overlays),
@@ -74,6 +74,10 @@ impl ToolFiles {
                         tool,
                         commands: folders.iter().map(command).collect(),
                         is_packed: folders.iter().any(|folder| folder.split('/').any(is_archive)),
+                        paths: match tool {
+                            Tool::Template => Vec::from_iter(self.template.clone()),
+                            _ => folders.into_iter().cloned().collect(),
+                        },
                     }
                 });
         notes.collect()

@@ -195,6 +195,7 @@ pub(super) fn resolve(
         max_steps: file.max_steps.unwrap_or(DEFAULT_MAX_STEPS),
         expectations: file.expectations,
         notes: all_notes,
+        places: Arc::default(),
         epoch,
     };
     Ok((scenario, provided_nodes))

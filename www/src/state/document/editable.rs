@@ -46,11 +46,11 @@ impl EditableStart {
     }
 
     pub fn write_to(self, document: &mut ClusterDocument) {
-        let notes = match &*document.scenario.start {
-            Start::Applied(_, notes) => notes.clone(),
-            Start::Observed(_) | Start::File(_) => Vec::new(),
+        let unstored = match &*document.scenario.start {
+            Start::Applied(_, unstored) => unstored.clone(),
+            Start::Observed(_) | Start::File(_) => Default::default(),
         };
-        document.scenario.start = Start::Applied(self.file, notes).into();
+        document.scenario.start = Start::Applied(self.file, unstored).into();
         document.actions = self.actions;
     }
 

@@ -9,12 +9,12 @@ impl Start {
     /// With `should_assume`, the cluster also has zones, and whatever else the manifests refer to and lack.
     pub fn of_application(application: Application, title: &str, minor: u32, should_assume: bool) -> Self {
         let mut file = json!({ "kubeloupe": "v2", "title": title, "kubernetes": format!("1.{minor}") });
-        let notes = application.add_to(&mut file);
+        let unstored = application.add_to(&mut file);
         spell_out_names(&mut file);
         if should_assume {
             assume(&mut file);
         }
-        Start::Applied(file, notes)
+        Start::Applied(file, unstored)
     }
 
     /// `None` if the text is a dump.

@@ -11,8 +11,8 @@ use kubeloupe_engine::document::Document;
 use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_figures::figure::Positions;
 use kubeloupe_formats::Source;
-use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::scenario::application::Unstored;
 use kubeloupe_formats::scenario::internal::read_expanded;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::versions::parse_minor;
@@ -46,8 +46,8 @@ pub struct Setup {
 pub enum Start {
     /// A dump or a live cluster, as it was found. The edited objects of a listed scenario start like this too.
     Observed(Box<InitialState>),
-    /// An applied scenario without actions, and what was skipped in the files that it was read from.
-    Applied(Value, Vec<Note>),
+    /// An applied scenario without actions, and what else is known of the files that it was read from.
+    Applied(Value, Unstored),
     File(ScenarioSource),
 }
 
@@ -62,7 +62,7 @@ impl Start {
         if let Some(fields) = file.as_object_mut() {
             fields.retain(|key, value| !value.is_null() && key != "actions");
         }
-        Start::Applied(file, Vec::new())
+        Start::Applied(file, Unstored::default())
     }
 
     /// A state whose objects are all drawn is applied. Any other state is observed.
@@ -270,8 +270,8 @@ impl Setup {
             .or_else(applied)
             .map(|file| self.with_names(&file).unwrap_or(file).read(lang))
             .transpose()?;
-        if let (Some(scenario), Start::Applied(_, notes)) = (&mut scenario, &*self.start) {
-            scenario.notes.extend(notes.iter().cloned());
+        if let (Some(scenario), Start::Applied(_, unstored)) = (&mut scenario, &*self.start) {
+            unstored.add_to(scenario);
         }
         Ok(scenario)
     }
