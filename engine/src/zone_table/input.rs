@@ -9,7 +9,9 @@ use kubeloupe_formats::dump::internal::{DumpReader, FileSkipReason};
 use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::Scenario;
-use kubeloupe_formats::scenario::application::{Application, DumpPolicy, ManifestReader, assume};
+use kubeloupe_formats::scenario::application::{
+    Application, DumpPolicy, ManifestReader, assume, has_too_many_pods,
+};
 use kubeloupe_formats::scenario::internal::read_scenario_as;
 use kubeloupe_formats::versions::VersionChoice;
 use kubeloupe_formats::{LoadError, Source};
@@ -52,7 +54,7 @@ pub fn read_input(files: &[InputFile<'_>], options: &InputOptions) -> Result<Sce
     });
     match application {
         _ if has_nodes && !options.zones.is_null() => Err(TableError::OwnNodes),
-        Some(application) => Ok(start_application(application, has_nodes, options)?),
+        Some(application) => start_application(application, has_nodes, options),
         None => Ok(read_dump(files, &options.version)?),
     }
 }
@@ -61,7 +63,7 @@ fn start_application(
     application: Application,
     has_nodes: bool,
     options: &InputOptions,
-) -> Result<Scenario, LoadError> {
+) -> Result<Scenario, TableError> {
     let mut file = json!({ "kubeloupe": "v2" });
     let unstored = application.add_to(&mut file);
     if !options.zones.is_null() {
@@ -71,6 +73,9 @@ fn start_application(
     }
     if !options.assumes_nothing {
         assume(&mut file);
+    }
+    if has_too_many_pods(&file) {
+        return Err(TableError::TooLarge);
     }
     let text = file.to_string();
     let source = Source {

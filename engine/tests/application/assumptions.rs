@@ -214,10 +214,10 @@ fn there_is_room_after_a_zone_has_failed() {
 fn objects_without_a_namespace_join_the_only_one() {
     let mut unplaced = web(1, "containers: [{envFrom: [{secretRef: {name: login}}]}]");
     unplaced["metadata"] = json!({ "name": "web" });
-    let map = |namespace: &str| {
-        yaml(&format!(
-            "{{apiVersion: v1, kind: ConfigMap, metadata: {{name: a, namespace: {namespace}}}}}"
-        ))
+    let idle = |namespace: &str| {
+        let mut workload = web(0, "");
+        workload["metadata"] = json!({ "name": "idle", "namespace": namespace });
+        workload
     };
     let place = |file: &Value| {
         (
@@ -226,10 +226,10 @@ fn objects_without_a_namespace_join_the_only_one() {
         )
     };
     assert_eq!(
-        place(&open_all(&[unplaced.clone(), map("shop"), map("other")])),
+        place(&open_all(&[unplaced.clone(), idle("shop"), idle("other")])),
         (json!("default"), 1)
     );
-    let opened = open_all(&[unplaced, map("shop"), map("kube-system")]);
+    let opened = open_all(&[unplaced, idle("shop"), idle("kube-system")]);
     assert_eq!(place(&opened), (json!("shop"), 1));
     let [mut moved, mut absent] = [opened.clone(), opened.clone()];
     set_assumption(&mut moved, 0, false).unwrap();
@@ -248,7 +248,7 @@ fn autoscaler_sets_the_least_number_of_replicas() {
         "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: a}, spec: {minReplicas: 3, scaleTargetRef: {kind: Deployment, name: web}}}",
     );
     let mut files = [0, 1, 5].map(|replicas| open_all(&[web(replicas, ""), autoscaler.clone()]));
-    assert_eq!(files.each_ref().map(running_pods), [0, 3, 5]);
+    assert_eq!(files.each_ref().map(running_pods), [0, 3, 3]);
     // The autoscaler itself then raises them.
     set_assumption(&mut files[1], 0, false).unwrap();
     assert_eq!(running_pods(&files[1]), 3);

@@ -89,7 +89,10 @@ fn unrendered_files_give_the_command_that_renders_them() {
     let file = try_open(&[
         ("shop/base/kustomization.yaml", b"resources: [web.json]"),
         ("shop/base/web.json", web(1).as_bytes()),
-        ("shop/it's prod/kustomization.yaml", b"resources: [../base]"),
+        (
+            "shop/it's prod/kustomization.yaml",
+            b"resources: [../base]\nnamePrefix: prod-",
+        ),
     ]);
     let text = notes(&file.unwrap().unwrap());
     assert!(

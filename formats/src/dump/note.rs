@@ -184,9 +184,9 @@ impl Note {
             | Note::IncompleteDiscovery { place, .. } => &place.source,
             Note::FilesPassedOver { first, .. } => first,
             Note::Import(note) => match &**note {
-                ImportNote::Skipped { place, .. } | ImportNote::Duplicate { ignored: place, .. } => {
-                    &place.file
-                }
+                ImportNote::Skipped { place, .. }
+                | ImportNote::Reference { place, .. }
+                | ImportNote::Duplicate { ignored: place, .. } => &place.file,
                 ImportNote::Unreadable { file, .. } => file,
                 _ => "",
             },

@@ -100,7 +100,7 @@ pub(super) fn classify(line: &[u8]) -> Option<KubectlMessage> {
         .unwrap_or(0)..];
     let starts_with_any = |prefixes: &[&str]| prefixes.iter().any(|prefix| line.starts_with(prefix));
     let is_failure = starts_with_any(ERROR_PREFIXES);
-    if !(is_failure || starts_with_any(OTHER_PREFIXES) || has_klog_header(line)) {
+    if !(is_failure || starts_with_any(OTHER_PREFIXES) || has_klog_header(line) || has_go_log_header(line)) {
         return line
             .starts_with("No resources found")
             .then_some(KubectlMessage::NoResources);
@@ -136,6 +136,17 @@ fn has_klog_header(line: &str) -> bool {
     matches!(bytes, [b'I' | b'W' | b'E' | b'F', rest @ ..]
         if rest.len() > 14 && rest[..4].iter().all(u8::is_ascii_digit) && rest[4] == b' ' && rest[7] == b':')
         && line.contains("] ")
+}
+
+/// Whether `line` starts as Helm 3's log lines do: with a place such as `coalesce.go:286:`, after an optional time.
+fn has_go_log_header(line: &str) -> bool {
+    let rest = line.trim_start_matches(|c: char| c.is_ascii_digit() || "/:. ".contains(c));
+    let place = rest
+        .split_once(": ")
+        .and_then(|(place, _)| place.split_once(".go:"));
+    place.is_some_and(|(file, number)| {
+        file.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_') && number.parse::<u32>().is_ok()
+    })
 }
 
 /// The group versions that a discovery failure names, as in `…: metrics.k8s.io/v1beta1: the server is …, x.io/v1: …`.

@@ -38,7 +38,9 @@ impl NonYamlBlock {
         match self {
             NonYamlBlock::Prose => line.starts_with(b"apiVersion: ") || line.starts_with(b"{"),
             NonYamlBlock::HelmHeader => starts_with_marker(line, b"---"),
-            NonYamlBlock::HelmNotes => line.starts_with(b"NAME: ") || starts_with_prompt(line),
+            NonYamlBlock::HelmNotes => {
+                line.starts_with(b"NAME: ") || line.starts_with(b"# Source: ") || starts_with_prompt(line)
+            }
             NonYamlBlock::DescribeOutput => starts_with_prompt(line),
             NonYamlBlock::Table => {
                 line.trim_ascii().is_empty()

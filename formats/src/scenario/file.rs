@@ -73,7 +73,7 @@ pub(super) struct ScenarioFile {
     pub(super) manifests: Vec<ListedManifest>,
     imported: Vec<ImportNote>,
     controllers: Option<ControllerSet>,
-    start: Start,
+    pub(super) start: Start,
     /// Whether the controllers create missing objects, such as a Deployment's pods, before the scenario starts.
     should_settle: bool,
     replaced_names: Vec<(Name, Name)>,

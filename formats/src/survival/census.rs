@@ -18,6 +18,11 @@ pub(super) const SIMULATED_KINDS: [(&str, &str); 6] = [
     STATEFUL_SET,
 ];
 
+/// Whether it is the name of one of [`SIMULATED_KINDS`], or `Pod`.
+pub(crate) fn is_workload_kind(kind: &str) -> bool {
+    kind == POD.1 || SIMULATED_KINDS.iter().any(|known| known.1 == kind)
+}
+
 /// The kind, namespace and name.
 pub(super) type WorkloadId = [Name; 3];
 

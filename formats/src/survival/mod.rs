@@ -5,6 +5,7 @@
 
 mod cause;
 mod census;
+mod configuration;
 mod counts;
 mod nodes;
 mod text;
@@ -14,6 +15,7 @@ mod unstarted;
 mod wait;
 
 pub use cause::Cause;
+pub(crate) use census::is_workload_kind;
 pub use counts::{format_rounded_wait, round_wait};
 pub(crate) use nodes::{Disruption, NodeState};
 pub(crate) use text::WorkloadReport;
@@ -164,7 +166,9 @@ impl Survival {
         let have_nodes_changed = self.nodes.update(world, (position, time), &mut self.disruptions);
         let concerns_all = std::mem::take(&mut self.concerns_all) || have_nodes_changed;
         if was_undisturbed && !self.disruptions.is_empty() {
-            self.unknowns.extend(Unknown::of_world(world));
+            let mut unknowns = Unknown::of_world(world);
+            unknowns.retain(|unknown| self.unknowns.iter().all(|noted| noted.object != unknown.object));
+            self.unknowns.append(&mut unknowns);
         }
         for &id in census.keys() {
             if *self.indexes.entry(id).or_insert(self.workloads.len()) == self.workloads.len() {

@@ -1,51 +1,20 @@
 //! Finds what the input cannot decide about the failure of nodes.
 
-use super::census::{self, Members, SIMULATED_KINDS};
+use super::census::{self, Members, SIMULATED_KINDS, is_workload_kind};
+use super::configuration::is_configuration;
 use crate::dump::Note;
-use crate::error::imported::{Defect, FileLine, ImportNote, Subject};
+use crate::error::WarningKind;
+use crate::error::imported::{Assumption, Defect, FileLine, ImportNote, Subject, object_name};
 use crate::text::Lang;
 use crate::wire::reference::ObjectRef;
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::internal::{ADD_ON_KINDS, built_in_effect};
-use kubeloupe_core::controllers::internal::ROUTE_KINDS;
+use kubeloupe_core::analyse::internal::built_in_effect;
 use kubeloupe_core::controllers::internal::kinds::{
     CLAIM, CRD, DAEMON_SET, DEPLOYMENT, POD, STATEFUL_SET, VOLUME,
 };
 use kubeloupe_core::controllers::workloads::{controller_of, is_active};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
-
-/// Custom kinds that only configure other objects, beside the routes and the harmless kinds of add-ons. Each group has
-/// its kinds, separated by spaces. An empty list stands for all of them.
-const CONFIGURATION_KINDS: [(&str, &str); 18] = [
-    ("autoscaling.k8s.io", ""),
-    ("bitnami.com", "SealedSecret"),
-    ("cilium.io", "CiliumNetworkPolicy CiliumClusterwideNetworkPolicy"),
-    ("cloud.google.com", "BackendConfig"),
-    ("elbv2.k8s.aws", ""),
-    (
-        "gateway.networking.k8s.io",
-        "GatewayClass ReferenceGrant BackendTLSPolicy",
-    ),
-    ("karpenter.k8s.aws", ""),
-    ("karpenter.sh", ""),
-    (
-        "keda.sh",
-        "ScaledObject TriggerAuthentication ClusterTriggerAuthentication",
-    ),
-    (
-        "metallb.io",
-        "IPAddressPool L2Advertisement BGPAdvertisement BGPPeer",
-    ),
-    ("monitoring.googleapis.com", "PodMonitoring ClusterPodMonitoring"),
-    ("networking.gke.io", "ManagedCertificate FrontendConfig"),
-    ("networking.istio.io", ""),
-    ("secrets-store.csi.x-k8s.io", ""),
-    ("security.istio.io", ""),
-    ("snapshot.storage.k8s.io", ""),
-    ("traefik.containo.us", ""),
-    ("traefik.io", ""),
-];
 
 /// The kinds that have no Pods, but decide how many Pods of a workload run.
 const WORKLOAD_POLICY_KINDS: [&str; 3] = ["HorizontalPodAutoscaler", "PodDisruptionBudget", "ScaledObject"];
@@ -72,6 +41,10 @@ pub enum UnknownReason {
     OperatorPods,
     /// It has a mistake, and is not simulated.
     Skipped,
+    /// It has a mistake for which an API server would refuse it, although it can be simulated.
+    Refused,
+    /// The user has turned off the assumption that its Namespace, which has this name, exists.
+    MissingNamespace(String),
     /// It is defined twice with different contents. These are the places of the used and the ignored definition.
     Duplicate(Box<[FileLine; 2]>),
     /// There is [`unread_input`]. This is about no object.
@@ -97,6 +70,8 @@ impl UnknownReason {
             Self::OperatorPods => "operator-pods",
             Self::Skipped => "skipped",
             Self::Unreadable => "unreadable",
+            Self::Refused => "refused",
+            Self::MissingNamespace(_) => "missing-namespace",
             Self::Duplicate(_) => "duplicate",
             Self::Incomplete => "incomplete",
             Self::AssumedClaim(_) => "assumed-claim",
@@ -112,6 +87,7 @@ impl UnknownReason {
     pub fn describe(&self, count: usize, lang: Lang) -> String {
         let claim = match self {
             Self::Unsimulated(reason) => return tr!(lang, survival_unsimulated, reason = *reason),
+            Self::MissingNamespace(name) => return tr!(lang, survival_missing_namespace, name = name),
             Self::Duplicate(places) => {
                 let (used, ignored) = (places[0].describe(lang), places[1].describe(lang));
                 return tr!(lang, survival_duplicate, used = used, ignored = ignored);
@@ -138,10 +114,25 @@ impl Unknown {
         }
     }
 
-    /// The workloads that were skipped while the input was read, or that it defines in different ways.
+    /// The workloads of the input that were left out, that an API server would refuse, or that have several definitions.
     pub fn of_notes(notes: &[Note]) -> Vec<Self> {
         let mut unknowns = Vec::<Self>::new();
         for note in notes {
+            if let Some(ImportNote::Assumed(Assumption {
+                subject: Subject::Namespace { name, held },
+                ..
+            })) = note.imported()
+            {
+                for manifest in held {
+                    let object = ObjectRef::parse(&object_name(manifest))
+                        .filter(|object| is_workload_kind(&object.kind));
+                    unknowns.extend(
+                        object.map(|object| {
+                            Unknown::new(object, UnknownReason::MissingNamespace(name.clone()))
+                        }),
+                    );
+                }
+            }
             let Gap::Workload(mut unknown) = Gap::of(note) else {
                 continue;
             };
@@ -215,7 +206,7 @@ impl Unknown {
                 && world.is_whole(object)
                 && !owners.contains(&object.meta.uid)
                 && !cluster.is_kind(object.kind, CRD)
-                && !is_configuration(group, cluster.names.text(kind.kind))
+                && !is_configuration(Some(group), cluster.names.text(kind.kind))
             {
                 // A removed API, such as `extensions/v1beta1`, is read as a custom one.
                 if group.contains('.') {
@@ -296,15 +287,23 @@ impl Gap {
                 None,
                 UnknownReason::Duplicate([used.clone(), ignored.clone()].into()),
             ),
+            Some(ImportNote::Invalid { object, .. }) => (object, None, UnknownReason::Refused),
+            Some(ImportNote::Reference { is_chart: true, .. }) => return Gap::Unread,
+            None if let Some(WarningKind::ObjectRefused { object, .. }) = note.warning()
+                && object.split(' ').next().is_some_and(is_workload_kind) =>
+            {
+                (object, None, UnknownReason::Skipped)
+            }
             _ if note.is_missing_input() => return Gap::Unread,
             _ => return Gap::None,
         };
         let kind = meant.or(object.split(' ').next()).unwrap_or_default();
-        let has_pods = SIMULATED_KINDS.iter().chain([&POD]).any(|known| known.1 == kind);
-        let may_have_pods = reason == UnknownReason::Skipped && built_in_effect(kind).is_none();
+        let may_have_pods = reason == UnknownReason::Skipped
+            && built_in_effect(kind).is_none()
+            && !is_configuration(None, kind);
         if WORKLOAD_POLICY_KINDS.contains(&kind) {
             Gap::Unread
-        } else if has_pods || may_have_pods {
+        } else if is_workload_kind(kind) || may_have_pods {
             ObjectRef::parse(object).map_or(Gap::Unread, |object| Gap::Workload(Unknown::new(object, reason)))
         } else {
             Gap::None
@@ -323,14 +322,6 @@ fn target_namespace(notes: &[Note]) -> &str {
         }
     }
     "default"
-}
-
-fn is_configuration(group: &str, kind: &str) -> bool {
-    let add_ons = ADD_ON_KINDS.iter().map(|entry| (entry.group, entry.kinds));
-    let mut entries = add_ons.chain(ROUTE_KINDS).chain(CONFIGURATION_KINDS);
-    entries.any(|entry| {
-        entry.0 == group && (entry.1.is_empty() || entry.1.split(' ').any(|listed| listed == kind))
-    })
 }
 
 /// The UIDs of the objects that control a Pod or a workload.

@@ -22,6 +22,12 @@ import_too_many_replicas = It has more than { $max } replicas, which is the limi
 import_misspelled_kind = Kubernetes has no such kind in that apiVersion. Did you mean { $meant }?
 import_unknown_kind = Kubernetes has no such kind in that apiVersion. Check the spelling of both fields.
 import_duplicate = { $object } is defined twice. The definition at { $used } is used, and the one at { $ignored } is ignored. If they belong to different environments, open one at a time.
+import_reference =
+    { $is_chart ->
+        [yes] { $place }: { $object } installs a Helm chart, whose workloads are not simulated. Render the chart with `helm template`, and open the output instead.
+       *[no] { $place }: { $object } deploys manifests from a repository. They are simulated only if they are among these files.
+    }
+import_unserved_budget = { $object } protects nothing, and is left out. Kubernetes has not served policy/v1beta1 since 1.25, so use policy/v1.
 import_dump_nodes =
     { $unused ->
         [0] The manifests run on the ready Nodes of the dump ({ $nodes }), which start empty.
@@ -51,7 +57,11 @@ assumed_storage = { $object } exists, with the access mode { $mode }.
 assumed_namespace_off = Without it, its objects ({ $count }) cannot be created, and are left out.
 assumed_target_namespace = Objects without a namespace are in { $name }.
 assumed_target_namespace_reason = This applies to { $objects }.
-assumed_replicas = { $workload } has { $count } replicas.
+assumed_replicas =
+    { $count ->
+        [1] { $workload } has 1 replica.
+       *[other] { $workload } has { $count } replicas.
+    }
 assumed_replicas_reason = That is the minimum of { $autoscaler }. No metrics are simulated, so it adds no more.
 assumed_claim_class = { $claim } has the storage class of the volume that it names.
 assumed_claim_class_reason = It states no class, and the default class would keep it from binding.

@@ -161,6 +161,10 @@ survival_unknown_reason = { $reason ->
         [1] It has a mistake, so it is not simulated.
        *[other] They have mistakes, so they are not simulated.
         }
+    [refused] An API server would refuse { $count ->
+        [1] it.
+       *[other] them.
+        }
     [unreadable] A part of the input was not read, and may add or change workloads.
     [incomplete] The dump lacks the spec or some of the Pods.
     [assumed-claim] The files lack the claim { $claim }, whose disk may be in one zone.
@@ -169,6 +173,7 @@ survival_unknown_reason = { $reason ->
     [inline-disk] The Pods name a disk without a claim, and it may be in one zone.
    *[no-zone] A Pod is on a Node that has no zone label.
     }
+survival_missing_namespace = The Namespace { $name } does not exist, so nothing can be created in it.
 survival_duplicate = It has different definitions in { $ignored } and in { $used }. Open one of them at a time.
 survival_unsimulated = { $reason ->
     [preemption] A Pod may preempt one of lower priority, which is not simulated.

@@ -22,6 +22,12 @@ import_too_many_replicas = 它的副本数超过了模拟的上限 { $max }。�
 import_misspelled_kind = Kubernetes 的这个 apiVersion 中没有这种 kind。你是想写 { $meant } 吗？
 import_unknown_kind = Kubernetes 的这个 apiVersion 中没有这种 kind。请检查这两个字段的拼写。
 import_duplicate = { $object } 被定义了两次。采用的是 { $used } 的定义，{ $ignored } 的定义被忽略。如果它们属于不同的环境，请一次只打开一个。
+import_reference =
+    { $is_chart ->
+        [yes] { $place }：{ $object } 会安装一个 Helm chart，其中的工作负载没有被模拟。请用 `helm template` 渲染该 chart，并改为打开其输出。
+       *[no] { $place }：{ $object } 会部署某个仓库中的清单。只有包含在这些文件中的清单才会被模拟。
+    }
+import_unserved_budget = { $object } 起不到任何保护作用，已被略去。Kubernetes 从 1.25 起不再提供 policy/v1beta1，请改用 policy/v1。
 import_dump_nodes =
     { $unused ->
         [0] 清单运行在转储中的 { $nodes } 个就绪节点上，这些节点起初是空的。

@@ -147,6 +147,7 @@ survival_unknown_reason = { $reason ->
     [operator] Operator 可能会为其创建 Pod。
     [operator-pods] 这些 Pod 由 Operator 控制，而 Operator 没有被模拟。
     [skipped] 其清单有错误，因此没有被模拟。
+    [refused] API 服务器会拒绝其清单。
     [unreadable] 部分输入没有被读取，它可能会添加或修改工作负载。
     [incomplete] 转储中缺少 spec 或部分 Pod。
     [assumed-claim] 文件中缺少申领 { $claim }，它的磁盘可能只属于一个可用区。
@@ -155,6 +156,7 @@ survival_unknown_reason = { $reason ->
     [inline-disk] Pod 未通过申领而直接使用了磁盘，它可能只属于一个可用区。
    *[no-zone] 有 Pod 位于没有可用区标签的 Node 上。
     }
+survival_missing_namespace = 命名空间 { $name } 不存在，因此无法在其中创建任何对象。
 survival_duplicate = 它在 { $ignored } 和 { $used } 中的定义不同。请每次只打开其中一个。
 survival_unsimulated = { $reason ->
     [preemption] 某个 Pod 可能抢占优先级更低的 Pod，而抢占没有被模拟。

@@ -1,6 +1,6 @@
-// An entry of `files` can be a folder or an archive, and stays inside the scenario's folder.
+// How folders, archives and links are read. An entry of `files` stays inside the scenario's folder.
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -31,4 +31,27 @@ test("run and figure read a folder or an archive, but follow no link", async (t)
     assert.equal(code, 2);
     assert.match(stderr, /outside\.yaml, which is a link/);
   }
+});
+
+test("zones reads a link to a file, and refuses a zip archive above the limit", async (t) => {
+  const cwd = mkdtempSync(join(tmpdir(), "kubeloupe-"));
+  t.after(() => rmSync(cwd, { recursive: true }));
+  const spec = { containers: [{ name: "app", image: "example.com/app:1" }] };
+  writeFileSync(
+    join(cwd, "cart.json"),
+    JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "cart" }, spec }),
+  );
+  mkdirSync(join(cwd, "prod"));
+  symlinkSync("../cart.json", join(cwd, "prod/cart.json"));
+  symlinkSync(".", join(cwd, "prod/circle"));
+  const linked = await kubeloupe(["zones", "prod", "--json"], { cwd });
+  assert.equal(linked.code, 0, linked.stderr);
+  assert.equal(JSON.parse(linked.stdout).workloads[0].ref, "Pod default/cart");
+  assert.doesNotMatch(linked.stdout, /links are not followed/);
+
+  writeFileSync(join(cwd, "large.zip"), "PK\x03\x04");
+  truncateSync(join(cwd, "large.zip"), 513 * 2 ** 20);
+  const large = await kubeloupe(["zones", "large.zip"], { cwd });
+  assert.equal(large.code, 2);
+  assert.match(large.stderr, /exceeds the limit of 512 MiB/);
 });

@@ -70,6 +70,12 @@ pub enum ImportNote {
         ignored: FileLine,
         differs: bool,
     },
+    /// A controller deploys other manifests for this object. Unlike a chart, those of a repository may be in the input.
+    Reference {
+        object: String,
+        place: FileLine,
+        is_chart: bool,
+    },
     /// The manifests run on the Nodes of a dump, whose other objects are not used.
     DumpNodes {
         nodes: usize,
@@ -90,6 +96,10 @@ pub enum ImportNote {
     Idle {
         object: String,
         cause: Defect,
+    },
+    /// A PodDisruptionBudget is left out, because its API version is no longer served.
+    UnservedBudget {
+        object: String,
     },
     /// Where an object has a field that an API server would refuse. The scenario's own note about it gets this place.
     FaultPlace {

@@ -114,6 +114,20 @@ impl ImportNote {
                     ignored = ignored.describe(lang)
                 )
             }
+            Self::Reference {
+                object,
+                place,
+                is_chart,
+            } => {
+                tr!(
+                    lang,
+                    import_reference,
+                    place = place.describe(lang),
+                    object = object,
+                    is_chart = *is_chart
+                )
+            }
+            Self::UnservedBudget { object } => tr!(lang, import_unserved_budget, object = object),
             Self::DumpNodes { nodes: 0, unused } => tr!(lang, import_dump_without_nodes, count = unused),
             Self::DumpNodes { nodes, unused } => tr!(lang, import_dump_nodes, nodes = nodes, unused = unused),
             Self::Exported { object, count } => tr!(lang, import_exported, object = object, count = count),

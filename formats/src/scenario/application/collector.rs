@@ -1,12 +1,13 @@
 //! Collects whole objects, with their places, from the documents of the input.
 
 use super::entry::{Entry, Fault, drop_unread_fields, is_exported, is_running_state, pod_template};
-use super::rendering::ToolFiles;
+use super::tools::{ToolFiles, is_object};
 use crate::dump::{Accumulator, FileSkipReason, is_truncated_list};
 use crate::error::imported::FileLine;
 use crate::error::{LoadError, Problem, WarningKind};
 use crate::input::{
     Checkpoint, Context, DocumentSink, Input, MapReader, ReadError, SingleValueMap, Source, SourceDiagnostic,
+    is_dump_file,
 };
 use crate::limits::Limit;
 use crate::manifest::{kinds, redact_secrets_in};
@@ -79,6 +80,11 @@ impl Collector<'_, '_> {
         let is_list = text("kind") == "List"
             || value["metadata"]["name"].is_null()
                 && (value["items"].is_array() || text("kind").ends_with("List"));
+        // The objects of a list whose `items` is misspelled or misindented must not vanish without a note.
+        let mut fields = value.as_object().into_iter().flatten();
+        let is_list = is_list
+            && (value["items"].is_array()
+                || !fields.any(|(_, field)| field.is_array() || field["items"].is_array()));
         if !is_list && !value.is_array() {
             return self.add_object(value, line_of);
         } else if is_list {
@@ -112,10 +118,7 @@ impl Collector<'_, '_> {
         let found = &mut *self.found;
         if manifest.is_null() || found.tools.add(found.sources.source_name(), &manifest) {
             return;
-        } else if ["apiVersion", "kind", "metadata", "spec"]
-            .iter()
-            .all(|key| manifest[key].is_null())
-        {
+        } else if !is_object(&manifest) {
             return self.report(line_of(""), SourceDiagnostic::UnrecognizedLine);
         }
         // This counts the file as one that has Kubernetes data.
@@ -248,6 +251,7 @@ impl<'n> DocumentSink<'n> for Collector<'_, 'n> {
         let found = &mut *self.found;
         (found.whole_bytes, found.has_own_workload) = (found.whole_bytes(), found.has_own_workload());
         (found.file, found.fields, found.unplaced, found.untyped) = Default::default();
+        found.tools.has_chart_content |= name.contains("templates/");
         found.sources.begin_source(name);
     }
 
@@ -264,6 +268,14 @@ impl<'n> DocumentSink<'n> for Collector<'_, 'n> {
     }
 
     fn note_skipped_file(&mut self, name: String, reason: FileSkipReason) {
+        // A link with a name such as `README.md` leads neither to manifests nor to a folder.
+        let has_extension = name.rsplit('/').next().is_some_and(|name| name.contains('.'));
+        let is_other_file = reason == FileSkipReason::Link && has_extension && !is_dump_file(&name);
+        let reason = if is_other_file {
+            FileSkipReason::Name
+        } else {
+            reason
+        };
         self.found.sources.note_skipped_file(name, reason);
     }
 

@@ -9,6 +9,7 @@ use crate::limits::Limits;
 use crate::manifest::review::{FaultKind, field_faults, has_removed_version};
 use crate::manifest::{check_new_spec, kinds};
 use crate::scenario::value::{locate, read_tree};
+use crate::survival::is_workload_kind;
 use kubeloupe_core::apiserver::internal::NameForm;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Value, json};
@@ -47,6 +48,17 @@ fn has_invalid_name(manifest: &Value) -> bool {
     let name = name_of(manifest);
     let form = kinds::built_in_kind(manifest).map_or(NameForm::Subdomain, |kind| kind.name_form);
     !(name.is_empty() || form.has_valid_length(name) && form.has_valid_syntax(name))
+}
+
+/// The API version that a workload must have, if it has another one of the same group.
+fn corrected_version(manifest: &Value) -> Option<&'static str> {
+    let served = kinds::built_in_kind(manifest).filter(|_| has_pods(manifest))?;
+    Some(served.api_version.as_str()).filter(|version| manifest["apiVersion"] != *version)
+}
+
+/// Whether it is a Pod, or of a built-in kind that keeps Pods running.
+fn has_pods(manifest: &Value) -> bool {
+    is_workload_kind(text(&manifest["kind"])) && kinds::built_in_kind(manifest).is_some()
 }
 
 /// Whether an exported object shows a cluster at work. Nobody applies such an object.
@@ -135,6 +147,23 @@ impl Entry {
         }
     }
 
+    /// The note for a workload without containers, which only a drawing may leave out.
+    pub(super) fn missing_containers_note(&self) -> Option<ImportNote> {
+        let manifest = &self.manifest;
+        let field = match pod_template(manifest) {
+            _ if !has_pods(manifest) => return None,
+            Some(template) if !template["spec"]["containers"][0].is_null() => return None,
+            _ if manifest["kind"] == "Pod" => "spec.containers",
+            _ => "spec.template.spec.containers",
+        };
+        Some(ImportNote::Invalid {
+            object: object_name(manifest),
+            place: self.place.clone(),
+            field: field.into(),
+            cause: Defect::Missing,
+        })
+    }
+
     /// The note for an object that is simulated despite its fault.
     pub(super) fn fault_note(&self) -> Option<ImportNote> {
         let (fault, manifest) = (self.fault.as_ref()?, &self.manifest);
@@ -144,9 +173,9 @@ impl Entry {
             ..self.place.clone()
         };
         // The cluster keeps neither the values of a Secret nor the version of a known group, so it cannot see these.
-        let cause = match has_removed_version(manifest) && kinds::group_of(manifest) == "apps" {
-            true => Some(Defect::UnknownKind(Some(format!("apps/v1 {kind}")))),
-            false => fault.defect.clone().filter(|_| kind == "Secret"),
+        let cause = match corrected_version(manifest) {
+            Some(version) => Some(Defect::UnknownKind(Some(format!("{version} {kind}")))),
+            None => fault.defect.clone().filter(|_| kind == "Secret"),
         };
         Some(match cause {
             Some(cause) => ImportNote::Invalid {
@@ -220,7 +249,9 @@ impl Fault {
                 _ if error.field.is_empty() => fault("metadata", Some(Defect::Invalid), false),
                 _ => fault(&error.field, Some(Defect::Invalid), false),
             },
-            _ if has_removed_version(manifest) => fault("apiVersion", None, true),
+            _ if has_removed_version(manifest) || corrected_version(manifest).is_some() => {
+                fault("apiVersion", None, true)
+            }
             (Some(first), None) => fault(&first.path, None, true),
             _ if has_invalid_name(manifest) => fault("metadata.name", None, true),
             _ if pod_template(manifest).is_none() || manifest["kind"] == "Pod" => None,

@@ -11,7 +11,8 @@ mod lacking;
 mod namespaces;
 mod origin;
 mod reader;
-mod rendering;
+mod size;
+mod tools;
 
 pub(super) use assumptions::place_in_namespaces;
 pub use assumptions::{assume, set_assumption, with_planned_nodes};
@@ -21,3 +22,4 @@ pub use lacking::describe_lacks;
 pub(crate) use lacking::{Lack, find_lacks};
 pub use origin::{Origin, Places, Unstored, origin_of};
 pub use reader::{Application, DumpPolicy, ManifestReader};
+pub use size::has_too_many_pods;

@@ -1,5 +1,6 @@
 //! Decides which objects belong in a namespace, and in which.
 
+use super::entry::pod_template;
 use crate::manifest::kinds::{built_in_kind, group_of};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,7 +23,7 @@ pub(super) fn namespace_of(manifest: &Value) -> &str {
 pub(super) struct Scopes {
     /// Whether each custom kind is namespaced, by its group and name.
     custom: BTreeMap<[String; 2], bool>,
-    /// The only namespace that the objects name, or else `default`.
+    /// The only namespace that the workloads and the Namespace objects name, or else `default`.
     pub(super) own_namespace: String,
 }
 
@@ -41,10 +42,11 @@ impl Scopes {
                 scopes.custom.entry(kind_key(object)).or_insert(true);
             }
         }
-        let names = objects.map(|object| match scopes.is_namespaced(object) == Some(true) {
-            true => namespace_of(object),
-            false if object["kind"] == "Namespace" => name_of(object),
-            false => "",
+        // Other objects, such as a ServiceMonitor or an Argo CD Application, often belong in another namespace.
+        let names = objects.map(|object| match pod_template(object) {
+            Some(_) => namespace_of(object),
+            None if object["kind"] == "Namespace" => name_of(object),
+            None => "",
         });
         let names =
             BTreeSet::from_iter(names.filter(|name| !name.is_empty() && !SYSTEM_NAMESPACES.contains(name)));

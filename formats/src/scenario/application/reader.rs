@@ -4,6 +4,7 @@ use super::collector::{Collection, Collector};
 use super::entry::{Entry, drop_server_fields, is_exported, pod_template, ready_node, remove};
 use super::namespaces::{Scopes, name_of, namespace_of, text};
 use super::origin::{Places, Unstored};
+use super::tools::reference_note;
 use crate::catalogue::Lang;
 use crate::dump::{FileSkipReason, Note, Progress};
 use crate::error::imported::{Defect, FileLine, ImportNote, MAX_MANIFEST_BYTES, Tool, object_name};
@@ -156,6 +157,7 @@ impl<'a> ManifestReader<'a> {
         let is_lenient = listed.is_none();
         while !self.advance(SLICE_BYTES)?.done && self.awaited_source().is_none() {}
         let (is_application, policy, mut found) = (self.is_application(), self.policy, self.found);
+        found.tools.drop_harmless(&found.entries);
         let mut imported = found.tools.notes();
         if !is_application && (imported.is_empty() || found.exported_count > 0) {
             return Ok(None);
@@ -254,6 +256,11 @@ impl<'a> ManifestReader<'a> {
         }
         let entries = without_duplicates(entries, policy == DumpPolicy::UseNodes, &mut imported);
         imported.extend(entries.iter().filter_map(Entry::fault_note));
+        if policy == DumpPolicy::UseNodes {
+            for entry in &entries {
+                imported.extend(entry.missing_containers_note().or_else(|| reference_note(entry)));
+            }
+        }
         let mut places = Vec::from_iter(entries.iter().map(Entry::name_and_place));
         places.append(&mut skipped_places);
         let objects = Vec::from_iter(entries.into_iter().map(|entry| entry.manifest));

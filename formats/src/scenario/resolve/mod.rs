@@ -4,7 +4,11 @@ mod action;
 mod fault;
 
 use self::fault::KnownNodes;
+use super::Start;
+use crate::dump::Accumulator;
+use crate::dump::Note;
 use crate::dump::{AssembledObjects, CustomKind, Draft, DraftFacts, assemble, group_of, guess_plural};
+use crate::error::imported::ImportNote;
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
 use crate::manifest::keep_listed;
@@ -30,6 +34,32 @@ use tiny_sort::stable::sort_by_key;
 
 const DEFAULT_MAX_STEPS: u64 = 1_000_000;
 
+/// Leaves out the PodDisruptionBudgets whose API version is no longer served, with a note for each.
+fn drop_unserved_budgets(accumulator: &mut Accumulator, names: &Names, minor: u32) {
+    accumulator.drafts.retain(|draft| {
+        let [version, kind, namespace, name] = [
+            draft.api_version,
+            draft.kind,
+            draft.meta.namespace,
+            draft.meta.name,
+        ]
+        .map(|name| names.text(name));
+        if minor < 25 || version != "policy/v1beta1" || kind != "PodDisruptionBudget" {
+            return true;
+        }
+        let namespace = if namespace.is_empty() {
+            "default"
+        } else {
+            namespace
+        };
+        let object = format!("{kind} {namespace}/{name}");
+        accumulator
+            .notes
+            .push(Note::Import(Box::new(ImportNote::UnservedBudget { object })));
+        false
+    });
+}
+
 /// Builds a [`Scenario`] from a parsed file. Also returns the UIDs of the Nodes that `zones` provides.
 pub(super) fn resolve(
     mut file: ScenarioFile,
@@ -45,6 +75,9 @@ pub(super) fn resolve(
     })?;
     config.minor = minor;
     config.overrides = overrides;
+    if file.start == Start::Applied {
+        drop_unserved_budgets(&mut file.accumulator, &names, minor);
+    }
     let simulates_nodes = config.runs_node_controllers();
     for draft in &mut file.accumulator.drafts {
         if config.is_snapshot() {

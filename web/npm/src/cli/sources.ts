@@ -8,9 +8,10 @@ import {
   openSync,
   readdirSync,
   readSync,
+  realpathSync,
   statSync,
 } from "node:fs";
-import { join } from "node:path";
+import { join, sep } from "node:path";
 import { CHUNK_BYTES, type ChunkedSource, readWhole } from "../chunks.js";
 import { host } from "../engines.js";
 import type { PassedOver, Source } from "../input.js";
@@ -53,15 +54,36 @@ const ZIP_SIGNATURE = [0x50, 0x4b, 3, 4];
 let buffer: Buffer | undefined;
 
 /** Lists files, the contents of folders and, for `-`, standard input. By default, folders are searched for dumps. */
-export async function findFiles(paths: readonly string[], filter?: FileFilter): Promise<Files> {
+export function findFiles(paths: readonly string[], filter?: FileFilter): Promise<Files> {
+  return find(paths, filter, (name) => ({ name, why: "link" }));
+}
+
+/** Like `findFiles`, but a link to a file is read, as kubectl reads it. */
+export function findManifests(paths: readonly string[]): Promise<Files> {
+  return find(paths, undefined, (name, root) => {
+    try {
+      if (statSync(name).isFile()) {
+        return "file";
+      }
+      return (realpathSync(name) + sep).startsWith(realpathSync(root) + sep) ? "searched" : { name, why: "link" };
+    } catch {
+      return { name, why: "link" };
+    }
+  });
+}
+
+/** Decides whether a link under `root` is read as a file, leads to a folder that is searched anyway, or is skipped. */
+type LinkRule = (name: string, root: string) => "file" | "searched" | PassedOver;
+
+async function find(paths: readonly string[], filter: FileFilter | undefined, linkRule: LinkRule): Promise<Files> {
   const engine = await host.engine();
   const { matches, remedy } = filter ?? { matches: engine.isDumpFile, remedy: tr("file_dump_names") };
   // Tests lower the limit.
   const maxFiles = Math.min(Number(process.env.KUBELOUPE_MOST_FILES) || Number.POSITIVE_INFINITY, engine.maxFiles());
   const files: Files = { sources: [], passedOver: [] };
 
-  /** Links are not followed, so that a folder cannot lead outside itself or into a cycle. */
-  function search(folder: string, depth: number): void {
+  /** Links to folders are never followed, so that the search cannot enter a cycle. */
+  function search(root: string, folder: string, depth: number): void {
     if (depth > MAX_DEPTH) {
       throw new Failure(tr("file_too_deep", { path: folder, max: MAX_DEPTH }), tr("file_use_subfolder"));
     }
@@ -69,10 +91,14 @@ export async function findFiles(paths: readonly string[], filter?: FileFilter): 
     const entries = depth === 0 ? attempt(folder, list) : (unlessDenied(folder, list) ?? []);
     for (const entry of entries.sort((left, right) => (left.name < right.name ? -1 : 1))) {
       const name = join(folder, entry.name);
+      const link = entry.isSymbolicLink() ? linkRule(name, root) : undefined;
+      if (link === "searched") {
+        continue;
+      }
       if (entry.isDirectory()) {
-        search(name, depth + 1);
-      } else if (!entry.isFile()) {
-        files.passedOver.push({ name, why: entry.isSymbolicLink() ? "link" : "special" });
+        search(root, name, depth + 1);
+      } else if (!entry.isFile() && link !== "file") {
+        files.passedOver.push(link ?? { name, why: "special" });
       } else if (!matches(entry.name)) {
         files.passedOver.push({ name, why: "name" });
       } else {
@@ -105,7 +131,7 @@ export async function findFiles(paths: readonly string[], filter?: FileFilter): 
       files.sources.push(fileSource(path, false));
       continue;
     }
-    search(path, 0);
+    search(path, path, 0);
     if (files.sources.length === before) {
       throw new Failure(tr("file_empty_folder", { path }), remedy);
     }

@@ -93,13 +93,16 @@ fn is_idle_hook(manifest: &Value) -> bool {
     })
 }
 
-/// Raises the replicas of each workload to the minimum of its autoscaler, which ignores a workload that has none.
+/// Sets the replicas of each workload to the minimum of its autoscaler, which ignores a workload that has none.
 fn scale_to_minimum(objects: &mut [Value]) -> Vec<ImportNote> {
     let minimums = kubeloupe_core::Map::from_iter(objects.iter().filter_map(|object| {
         let (spec, target) = (&object["spec"], &object["spec"]["scaleTargetRef"]);
         let minimum = match (group_of(object), text(&object["kind"])) {
-            ("autoscaling", "HorizontalPodAutoscaler") => spec["minReplicas"].as_u64()?,
-            ("keda.sh", "ScaledObject") => spec["minReplicaCount"].as_u64()?,
+            ("autoscaling", "HorizontalPodAutoscaler") => spec["minReplicas"].as_u64(),
+            ("keda.sh", "ScaledObject") => {
+                let paused = text(&object["metadata"]["annotations"]["autoscaling.keda.sh/paused-replicas"]);
+                paused.parse().ok().or(spec["minReplicaCount"].as_u64())
+            }
             _ => return None,
         };
         // Without its CRD, a custom resource may have got no namespace.
@@ -110,15 +113,16 @@ fn scale_to_minimum(objects: &mut [Value]) -> Vec<ImportNote> {
         );
         Some((
             (namespace_of(object).to_owned(), key),
-            (minimum.min(MAX_REPLICAS), object_name(object)),
+            (minimum.unwrap_or(1).clamp(1, MAX_REPLICAS), object_name(object)),
         ))
     }));
     let notes = objects.iter_mut().filter_map(|object| {
-        pod_template(object)?;
+        pod_template(object)
+            .filter(|_| object["spec"]["replicas"].as_i64().is_none_or(|count| count >= 0))?;
         let find = |namespace: &str| minimums.get(&(namespace.to_owned(), kind_and_name(object)));
         let (assumed, autoscaler) = find(namespace_of(object)).or(find(""))?.clone();
         let written = object["spec"]["replicas"].as_u64();
-        (1..assumed).contains(&written.unwrap_or(1)).then(|| {
+        (![0, assumed].contains(&written.unwrap_or(1))).then(|| {
             object["spec"]["replicas"] = assumed.into();
             note(
                 Subject::Replicas {

@@ -7,7 +7,8 @@ use crate::state::{Busy, Inputs, Start};
 use crate::ui::{Job, paint};
 use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_formats::dump::internal::{DumpReader, Progress};
-use kubeloupe_formats::scenario::application::ManifestReader;
+use kubeloupe_formats::scenario::application::{ManifestReader, has_too_many_pods};
+use kubeloupe_formats::survival::describe_too_large;
 use kubeloupe_formats::{LoadError, Problem};
 
 /// The number of bytes that are parsed between two checks for the end of a time slice.
@@ -60,12 +61,11 @@ impl Loader {
             };
             match self.or_report(application.map_err(|error| parser.refuse(&error)))? {
                 Some(application) => {
-                    return Some(Start::of_application(
-                        application,
-                        &inputs.title(),
-                        minor,
-                        should_assume,
-                    ));
+                    let start = Start::of_application(application, &inputs.title(), minor, should_assume);
+                    if matches!(&start, Start::Applied(file, _) if has_too_many_pods(file)) {
+                        return self.or_report(Err(describe_too_large(self.shell.language())));
+                    }
+                    return Some(start);
                 }
                 None => is_dump = true,
             }
