@@ -86,6 +86,7 @@ impl Workspace {
             let _ = world.apply_silently(&Action::Fault(Fault::Sleep(self.deletion_time())));
         }
         let scenario = Scenario {
+            places: Default::default(),
             title: String::new(),
             config: world.config().clone(),
             seed: 1,
