@@ -131,7 +131,7 @@ fn table_of_zones_ends() {
         &|_| (),
         &mut WorkBudget::default(),
     ));
-    let json = serde_json::to_value(table.unwrap().report(&[], En)).unwrap();
+    let json = serde_json::to_value(table.unwrap().report(&Default::default(), En)).unwrap();
     assert_eq!(json["workloads"][0]["result"], "down", "{json}");
     assert!(json["workloads"][0].to_string().contains("nodeName"), "{json}");
 }

@@ -5,7 +5,10 @@ use crate::error::{input_error, internal_error, js_error};
 use crate::options::CommandOptions;
 use crate::value::to_json;
 use kubeloupe_core::slices::WorkBudget;
-use kubeloupe_engine::zone_table::{InputOptions, NoPatch, Patch, TableError, ZoneTable, read_input};
+use kubeloupe_engine::zone_table::{
+    Column, Condition, Gate, InputOptions, NoPatch, Patch, ReportOptions, TableError, ZoneTable, read_input,
+};
+use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
 use std::cell::Cell;
 use std::pin::Pin;
@@ -14,13 +17,14 @@ use std::task::{Context, Poll, Waker};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-type Answer = (ZoneTable, Vec<Result<Patch, NoPatch>>);
+type Answer = (ZoneTable, Vec<[Result<Patch, NoPatch>; 2]>);
 
 /// Call `advance` until it is done, then read a report.
 #[wasm_bindgen]
 pub struct ZonesHandle {
     work: Pin<Box<dyn Future<Output = Result<Answer, TableError>>>>,
-    answer: Option<Answer>,
+    table: Option<ZoneTable>,
+    options: ReportOptions,
     fraction: Rc<Cell<f64>>,
     lang: Lang,
 }
@@ -50,25 +54,42 @@ impl ZonesHandle {
             let mut offers = Vec::new();
             for index in (0..table.rows.len()).filter(|_| patches) {
                 done.set(share + (1.0 - share) * index as f64 / table.rows.len() as f64);
-                offers.push(table.offer(index, budget).await);
+                offers.push([
+                    table.offer(index, Column::Zone, budget).await,
+                    table.offer(index, Column::Upgrade, budget).await,
+                ]);
             }
             done.set(1.0);
             Ok((table, offers))
         };
         Ok(ZonesHandle {
             work: Box::pin(work),
-            answer: None,
+            table: None,
+            options: ReportOptions::default(),
             fraction,
             lang,
         })
     }
 
+    /// Sets the values of `--fail-on` and `--accept`.
+    pub fn gate(&mut self, conditions: Vec<String>, accepted: Vec<String>) {
+        let is_chosen = |condition: &Condition| conditions.iter().any(|id| id == condition.id());
+        self.options.gate = Gate::new(Condition::ALL.into_iter().filter(is_chosen).collect(), accepted);
+    }
+
+    /// Gives the gate an earlier report.
+    pub fn baseline(&mut self, name: &str, bytes: &[u8]) -> Result<(), JsValue> {
+        let read = self.options.gate.read_baseline(Source { name, bytes });
+        read.map_err(|error| table_error(&error, self.lang))
+    }
+
     /// Does one slice of the work. Returns whether it is done. Do not call it again after that, or after an error.
     pub fn advance(&mut self) -> Result<bool, JsValue> {
         if let Poll::Ready(answer) = self.work.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
-            self.answer = Some(answer.map_err(|error| table_error(&error, self.lang))?);
+            let (table, offers) = answer.map_err(|error| table_error(&error, self.lang))?;
+            (self.table, self.options.offers) = (Some(table), offers);
         }
-        Ok(self.answer.is_some())
+        Ok(self.table.is_some())
     }
 
     /// The completed part of the work, from 0 to 1.
@@ -77,14 +98,30 @@ impl ZonesHandle {
     }
 
     /// The report as `text`, `markdown` or `json`.
-    pub fn report(&self, format: &str) -> Result<String, JsValue> {
-        let (table, offers) =
-            (self.answer.as_ref()).ok_or_else(|| internal_error("the table is not finished"))?;
+    pub fn report(&mut self, format: &str, lists_assumptions: bool) -> Result<String, JsValue> {
+        self.options.lists_assumptions = lists_assumptions;
+        let (table, options) = (self.table()?, &self.options);
         Ok(match format {
-            "text" => table.text(offers, self.lang),
-            "markdown" => table.markdown(offers, self.lang),
-            _ => to_json(&table.report(offers, self.lang)),
+            "text" => table.text(options, self.lang),
+            "markdown" => table.markdown(options, self.lang),
+            _ => to_json(&table.report(options, self.lang)),
         })
+    }
+
+    /// One message for each reason why the gate fails.
+    pub fn failures(&self) -> Result<Vec<String>, JsValue> {
+        Ok(self.options.gate.failures(self.table()?, self.lang))
+    }
+
+    /// One message for each option of the gate that has no effect.
+    pub fn warnings(&self) -> Result<Vec<String>, JsValue> {
+        Ok(self.options.gate.warnings(self.table()?, self.lang))
+    }
+
+    fn table(&self) -> Result<&ZoneTable, JsValue> {
+        self.table
+            .as_ref()
+            .ok_or_else(|| internal_error("the table is not finished"))
     }
 }
 

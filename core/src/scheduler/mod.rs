@@ -9,6 +9,7 @@ mod inter_pod_affinity;
 mod missing;
 mod node_info;
 mod node_resources;
+mod peers;
 mod pod_topology_spread;
 mod pre_filter;
 mod rejection;
@@ -19,10 +20,11 @@ mod zone_spread;
 pub(crate) use cycle::Cycle;
 pub(crate) use demand::{Demand, Shortage, separating_keys, shortage};
 pub use missing::MissingRequirement;
+pub(crate) use peers::peers;
 pub(crate) use pre_filter::{is_gated, is_schedulable};
 pub use rejection::FilterFailure;
 pub(crate) use schedule_one::{PLACEHOLDER_NODE, Placement, Scheduler};
-pub use zone_spread::ZoneSpread;
+pub use zone_spread::{SpreadQuestion, ZoneSpread};
 pub(crate) use zone_spread::{has_volume_in_one_zone, zone_spread};
 
 /// `MaxNodeScore`.

@@ -11,19 +11,20 @@ use super::volume_binding::PodVolumes;
 use super::{FilterFailure, PREFERRED, REQUIRED};
 use crate::controllers::node_lifecycle::ZoneKey;
 use crate::controllers::reconcile::kinds::{NODE, POD};
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, pods};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, placement, pods};
 use crate::controllers::workloads::controller_of;
 use crate::hash::HASH_LABEL;
-use crate::object::{Name, Object};
+use crate::object::{Name, Object, ObjectKey};
 use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
 
 /// Whether the pods of a workload must be in more than one zone, or else which of its rules comes closest.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum ZoneSpread {
     Required,
+    #[default]
     NoRule,
     /// Its rule about zones is only a preference.
     Preferred,
@@ -39,24 +40,50 @@ pub enum ZoneSpread {
     Rollout,
     /// A required affinity ties its pods to others.
     Affinity,
+    /// The filters forbid one zone. But a scale-down ignores zones, and can leave fewer than this many pods in one.
+    ScaleDown(usize),
 }
 
-/// `pods` are the active pods of a workload. The question is asked for `count` pods like them. `max_surge` is that
-/// of its rolling update, or null.
-pub(crate) fn zone_spread(
-    cx: &mut ReconcileContext<'_>,
-    pods: &[&Object],
-    count: usize,
-    max_surge: &Value,
-) -> ZoneSpread {
+/// A workload, or several that are judged together.
+pub struct SpreadQuestion {
+    /// Its active pods.
+    pub pods: Vec<ObjectKey>,
+    /// The question is asked for this many pods like them.
+    pub count: usize,
+    /// The number of pods from which it can be scaled down to `count`.
+    pub max: usize,
+    /// That of its rolling update, or null.
+    pub max_surge: Value,
+}
+
+impl ZoneSpread {
+    /// The least number of pods that cannot all be in one zone after a scale-down from `max`.
+    pub fn enough_pods(max: usize, zone_count: usize, max_skew: usize) -> usize {
+        (max.saturating_add((zone_count - 1) * max_skew) / zone_count + 1).min(max)
+    }
+}
+
+pub(crate) fn zone_spread(cx: &mut ReconcileContext<'_>, question: &SpreadQuestion) -> ZoneSpread {
+    let SpreadQuestion {
+        count,
+        max,
+        max_surge,
+        ..
+    } = question;
+    let (count, pods) = (
+        *count,
+        &Vec::from_iter(question.pods.iter().filter_map(|&key| cx.get(key))),
+    );
     let surge = pods::scaled_int_or_percent(max_surge, count, 0).min(count);
     let nodes = Vec::from_iter(cx.list(NODE, None));
     let mut controllers = Set::default();
     // During a rollout, the rules of each template must hold.
-    let samples = pods
-        .iter()
-        .filter(|pod| controllers.insert(controller_of(pod).map(|owner| owner.uid)));
-    let spreads = Vec::from_iter(samples.map(|last| {
+    let mut samples = pods.clone();
+    samples.retain(|pod| controllers.insert(controller_of(pod).map(|owner| owner.uid)));
+    if are_kept_apart(cx, &samples, &nodes) {
+        return ZoneSpread::Required;
+    }
+    let spreads = Vec::from_iter(samples.iter().map(|last| {
         let (rules, shortcoming) = zone_rules(cx, last, pods, count, &nodes);
         let others = pods.iter().filter(|pod| pod.meta.uid != last.meta.uid);
         let placed = others.chain(pods.iter().cycle()).take(count.saturating_sub(1));
@@ -76,7 +103,14 @@ pub(crate) fn zone_spread(
                 && (zone_count - 1) * (count - pods::count_or(&constraint["maxSkew"], 1)) <= surge
         };
         let has_repulsion = !json_array(&rules.affinity["podAntiAffinity"][REQUIRED]).is_empty();
-        if surge > 0 && !has_repulsion && json_array(&rules.spread_constraints).iter().all(is_balanced) {
+        let constraints = json_array(&rules.spread_constraints).iter();
+        let skews = constraints
+            .clone()
+            .map(|constraint| pods::count_or(&constraint["maxSkew"], 1));
+        let enough = ZoneSpread::enough_pods(*max, zone_count, skews.min().unwrap_or(1));
+        if !has_repulsion && count < enough {
+            ZoneSpread::ScaleDown(enough)
+        } else if surge > 0 && !has_repulsion && constraints.clone().all(is_balanced) {
             ZoneSpread::Rollout
         } else {
             ZoneSpread::Required
@@ -84,6 +118,21 @@ pub(crate) fn zone_spread(
     }));
     let weakest = spreads.iter().find(|spread| **spread != ZoneSpread::Required);
     weakest.or(spreads.first()).copied().unwrap_or(ZoneSpread::NoRule)
+}
+
+/// Whether the pods belong to several workloads, whose node selectors have no zone in common.
+fn are_kept_apart(cx: &mut ReconcileContext<'_>, samples: &[&Object], nodes: &[&Object]) -> bool {
+    let workload = |pod: &Object| pods::workload_of(cx, pod);
+    if samples.iter().all(|pod| workload(pod) == workload(samples[0])) {
+        return false;
+    }
+    let mut common = nodes.to_vec();
+    for pod in samples {
+        let (fields, mut usable) = (cx.fields(pod), nodes.to_vec());
+        usable.retain(|node| placement::pod_fits_node(cx, &fields["spec"], node, &[]));
+        common.retain(|node| usable.iter().any(|other| ZoneKey::of(other) == ZoneKey::of(node)));
+    }
+    common.is_empty()
 }
 
 /// Whether the nodes that can reach all the pod's volumes are in one zone, and others exist.

@@ -30,6 +30,7 @@ mod scheduled_jobs;
 mod system_namespaces;
 mod throttle;
 #[doc(hidden)]
+pub mod ties;
 pub mod unfinished;
 mod workers;
 mod workloads;

@@ -10,11 +10,10 @@ use crate::model::{Agent, ControllerId};
 use crate::object::{Name, Object, ObjectKey};
 use crate::scheduler;
 use crate::scheduler::{
-    Cycle, FilterFailure, MissingRequirement, ZoneSpread, has_volume_in_one_zone, zone_spread,
+    Cycle, FilterFailure, MissingRequirement, SpreadQuestion, ZoneSpread, has_volume_in_one_zone, zone_spread,
 };
 use alloc::string::String;
 use alloc::vec::Vec;
-use serde_json::Value;
 
 #[doc(hidden)]
 impl World {
@@ -32,14 +31,10 @@ impl World {
         })
     }
 
-    /// For each workload, whether its pods must be in more than one zone. A workload is given as its active pods, the
-    /// least number of pods that it can have, and the `maxSurge` of its rolling update or null. Takes no step.
-    pub fn zone_spreads(&self, workloads: &[(Vec<ObjectKey>, usize, Value)]) -> Vec<ZoneSpread> {
+    /// For each workload, whether its pods must be in more than one zone. Takes no step.
+    pub fn zone_spreads(&self, workloads: &[SpreadQuestion]) -> Vec<ZoneSpread> {
         self.clone().with_reconcile_context(|cx| {
-            Vec::from_iter(workloads.iter().map(|(keys, count, max_surge)| {
-                let pods = Vec::from_iter(keys.iter().filter_map(|&key| cx.get(key)));
-                zone_spread(cx, &pods, *count, max_surge)
-            }))
+            Vec::from_iter(workloads.iter().map(|workload| zone_spread(cx, workload)))
         })
     }
 

@@ -86,6 +86,18 @@ impl<S: Clone> Editor<S> {
         }
     }
 
+    /// Adds actions at their own times, as one change that plays from the first.
+    pub fn act_in_turn(&mut self, actions: &[UserAction]) {
+        let Some((first, later)) = actions.split_first() else {
+            return;
+        };
+        self.act_at(first.moment(), first.operation.clone());
+        self.repeated_from = None;
+        for action in later {
+            self.document.act(action.moment(), action.operation.clone());
+        }
+    }
+
     /// Makes playback start after the action with this index, which the latest change has rewritten.
     pub(crate) fn replay_action(&mut self, index: usize) {
         self.note_change(RunMoment {

@@ -1,5 +1,6 @@
 //! Shows the fields that a patch changes, as lines of YAML that start with `+`, `-` or a space.
 
+use kubeloupe_formats::wire::reference::ObjectRef;
 use serde_json::{Value, json};
 
 /// The fields of a constraint, in the order of the Kubernetes documentation.
@@ -16,6 +17,20 @@ const FIELDS: [&str; 8] = [
 
 pub(super) fn number(field: &str, old: usize, new: usize) -> [String; 2] {
     [format!("- {field}: {old}"), format!("+ {field}: {new}")]
+}
+
+/// Names the object whose fields follow.
+pub(super) fn heading(object: &ObjectRef) -> String {
+    format!("  # {} {}", object.kind, object.name)
+}
+
+/// These fields, each line after `sign`.
+pub(super) fn lines(sign: char, fields: &Value) -> Vec<String> {
+    Vec::from_iter(
+        crate::yaml::to_yaml(fields)
+            .lines()
+            .map(|line| format!("{sign} {line}")),
+    )
 }
 
 /// The spread constraints that differ. A constraint keeps its position, and new ones come last.

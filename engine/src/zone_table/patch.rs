@@ -1,30 +1,22 @@
-//! Proposes a change to a Deployment, and offers it only if the simulation shows that it helps.
+//! Proposes a change to a workload, and offers it only if the simulation shows that it helps.
 
-use super::row::{Outcome, Row, judge_all};
-use super::{ZoneTable, diff, runs};
-use kubeloupe_core::controllers::internal::kinds::DEPLOYMENT;
+use super::row::{Column, Outcome, Row};
+use super::summary::Tone;
+use super::{ZoneTable, diff};
+use crate::lenses::events::join_sentences;
+use kubeloupe_core::controllers::internal::kinds::{DAEMON_SET, DEPLOYMENT, JOB, REPLICA_SET, STATEFUL_SET};
 use kubeloupe_core::controllers::workloads::controller_of;
-use kubeloupe_core::hash::internal::HASH_LABEL;
-use kubeloupe_core::object::{Facts, Object, ObjectKey, StrategyKind};
-use kubeloupe_core::scheduler::ZoneSpread;
+use kubeloupe_core::object::{Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_formats::diagnosis::internal::shell_word;
-use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::forecast::internal::shell_quote;
-use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::internal::read_action;
+use kubeloupe_formats::manifest;
+use kubeloupe_formats::scenario::application::origin_of;
 use kubeloupe_formats::survival::UnknownReason;
+use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire::reference::ObjectRef;
-use kubeloupe_formats::{Source, manifest};
 use serde_json::{Value, json};
-
-pub(super) const ZONE_KEYS: [&str; 2] = [
-    "topology.kubernetes.io/zone",
-    "failure-domain.beta.kubernetes.io/zone",
-];
-/// The first minor version that enables both `nodeTaintsPolicy` and `matchLabelKeys` by default.
-const FIRST_MINOR: u32 = 27;
 
 /// Why a workload gets no patch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -35,132 +27,147 @@ pub enum NoPatch {
     Claim,
     HostPath,
     Recreate,
-    /// An operator controls the Deployment or its autoscaler.
+    /// An operator controls the workload, its autoscaler or its budget.
     Operator,
     /// Its autoscaler allows only one Pod.
     MaxReplicas,
     OldVersion,
+    /// It is judged together with others.
+    Together,
+    SeveralBudgets,
     /// The simulation shows no better result, or a worse one for another workload.
     NoImprovement,
 }
 
-/// A change that improves a workload's result.
+/// A change that improves a workload's result in one column.
 #[derive(Clone, Debug)]
 pub struct Patch {
     /// The kubectl commands that make it.
     pub commands: Vec<String>,
-    /// The entries of a scenario's `actions` that do the same. They also stand in for the autoscaler.
+    /// The entries of a scenario's `actions` that do the same.
     pub requests: Vec<Value>,
     /// The changed fields as YAML. Each line starts with `+`, `-` or a space.
     pub diff: Vec<String>,
+    pub(super) column: Column,
     /// The workload's row afterwards.
     pub(super) after: Row,
-    pub(super) adds_replica: bool,
+    /// The number of Pods that the workload has without the change.
+    pub(super) wanted: usize,
     pub(super) changes_template: bool,
 }
 
 impl NoPatch {
-    /// What rules out a patch before any is tried.
-    pub(super) fn of(row: &Row, world: &World, epoch: Epoch) -> Option<Self> {
-        let Some((object, Facts::Deployment(facts))) =
-            deployment(world, &row.object).map(|object| (object, &object.facts))
-        else {
-            return Some(if row.object.kind == "StatefulSet" {
-                Self::StatefulSet
-            } else {
-                Self::OtherKind
-            });
-        };
-        let manifest = manifest::current(world, epoch, object);
-        let volumes = manifest["spec"]["template"]["spec"]["volumes"].as_array();
+    /// What rules out a further replica of the workload with this `spec`.
+    pub(super) fn of(row: &Row, world: &World, spec: &Value) -> Option<Self> {
+        let volumes = spec["template"]["spec"]["volumes"].as_array();
         let has = |source: &str| {
             volumes
                 .into_iter()
                 .flatten()
                 .any(|volume| volume.get(source).is_some())
         };
-        let autoscaler = row.autoscaler.as_ref().filter(|autoscaler| autoscaler.min < 2);
+        let (object, autoscaler) = (workload(world, &row.object), row.autoscaler.as_ref());
+        let is_controlled = object.is_some_and(|object| controller_of(object).is_some())
+            || autoscaler.is_some_and(|one| one.is_controlled);
         let obstacles = [
+            (Self::StatefulSet, row.object.kind == "StatefulSet"),
+            (
+                Self::OtherKind,
+                row.object.kind != "Deployment" || object.is_none(),
+            ),
+            (Self::Together, !row.together.is_empty()),
             (Self::Claim, has("persistentVolumeClaim") || has("ephemeral")),
             (Self::Claim, row.unknown == Some(UnknownReason::InlineDisk)),
             (Self::HostPath, has("hostPath")),
-            (Self::Recreate, facts.spec.strategy.kind == StrategyKind::Recreate),
-            (
-                Self::Operator,
-                controller_of(object).is_some() || autoscaler.is_some_and(|one| one.is_controlled),
-            ),
-            (
-                Self::MaxReplicas,
-                autoscaler.is_some_and(|one| one.max.is_some_and(|max| max < 2)),
-            ),
-            (Self::OldVersion, world.config().minor < FIRST_MINOR),
+            (Self::Recreate, spec["strategy"]["type"] == "Recreate"),
+            (Self::Operator, is_controlled),
+            (Self::MaxReplicas, autoscaler.is_some_and(|one| one.max < 2)),
         ];
         obstacles
             .into_iter()
             .find_map(|(obstacle, applies)| applies.then_some(obstacle))
     }
-}
 
-impl Row {
-    /// Whether these requests have the form of a [`Patch`] for this workload.
-    pub fn can_be_patched_by(&self, requests: &[Value]) -> bool {
-        let autoscaler = self.autoscaler.as_ref().map(|autoscaler| &autoscaler.object);
-        let is_own = |sent: &Value| {
-            let mut targets = autoscaler.into_iter().chain([&self.object]);
-            targets.any(|target| *sent == request(target, &sent["patch"]["body"]))
+    /// `None` if the row has nothing that a patch could be expected to change.
+    pub fn describe(self, lang: Lang) -> Option<String> {
+        let reason = match self {
+            NoPatch::NotNeeded => return None,
+            NoPatch::OtherKind => "other-kind",
+            NoPatch::StatefulSet => "stateful-set",
+            NoPatch::Claim => "claim",
+            NoPatch::HostPath => "host-path",
+            NoPatch::Recreate => "recreate",
+            NoPatch::Operator => "operator",
+            NoPatch::MaxReplicas => "max-replicas",
+            NoPatch::OldVersion => "old-version",
+            NoPatch::Together => "together",
+            NoPatch::SeveralBudgets => "several-budgets",
+            NoPatch::NoImprovement => "no-improvement",
         };
-        !requests.is_empty() && requests.iter().all(is_own)
+        Some(tr!(lang, zones_no_patch, reason = reason))
     }
 }
 
-/// The `maxSurge` of a Deployment's rolling update, or else null.
-pub(super) fn max_surge(world: &World, epoch: Epoch, reference: &ObjectRef) -> Value {
-    let strategy = deployment(world, reference)
-        .map(|object| manifest::current(world, epoch, object)["spec"]["strategy"].take());
-    match strategy.filter(|strategy| strategy["type"] != "Recreate") {
-        Some(strategy) => strategy["rollingUpdate"]
-            .get("maxSurge")
-            .cloned()
-            .unwrap_or("25%".into()),
-        None => Value::Null,
-    }
-}
-
-fn deployment<'w>(world: &'w World, reference: &ObjectRef) -> Option<&'w Object> {
-    let cluster = world.cluster();
+/// The controller that a row stands for, if its kind is built in.
+pub(super) fn workload<'w>(world: &'w World, reference: &ObjectRef) -> Option<&'w Object> {
+    let (cluster, kinds) = (
+        world.cluster(),
+        [DEPLOYMENT, STATEFUL_SET, DAEMON_SET, REPLICA_SET, JOB],
+    );
     let key = ObjectKey {
-        kind: cluster
-            .kind_named(DEPLOYMENT)
-            .filter(|_| reference.kind == DEPLOYMENT.1)?,
+        kind: cluster.kind_named(kinds.into_iter().find(|kind| kind.1 == reference.kind)?)?,
         namespace: cluster.names.find(&reference.namespace)?,
         name: cluster.names.find(&reference.name)?,
     };
     world.api().get(&key).map(|object| &**object)
 }
 
+/// The entry of a scenario's `actions` that applies a merge patch.
+pub fn merge_request(object: &ObjectRef, body: &Value) -> Value {
+    let mut target = json!({ "kind": object.kind, "name": object.name, "type": "merge", "body": body });
+    if !object.namespace.is_empty() {
+        target["namespace"] = object.namespace.as_str().into();
+    }
+    json!({ "patch": target })
+}
+
 impl ZoneTable {
-    /// The smallest change that gives the row with this index its best result.
-    pub async fn offer(&self, index: usize, budget: &mut WorkBudget) -> Result<Patch, NoPatch> {
+    /// The smallest change that gives the row with this index its best result in a column.
+    pub async fn offer(
+        &self,
+        index: usize,
+        column: Column,
+        budget: &mut WorkBudget,
+    ) -> Result<Patch, NoPatch> {
         let row = &self.rows[index];
-        if matches!(
-            row.outcome,
-            Outcome::Safe | Outcome::NeverStarted | Outcome::Unknown
-        ) || row.is_auxiliary()
-        {
-            return Err(NoPatch::NotNeeded);
-        }
-        row.no_patch.map_or(Ok(()), Err)?;
-        let object = deployment(&self.world, &row.object).ok_or(NoPatch::OtherKind)?;
+        let webhook = row.finding(column).webhook.as_ref();
+        let is_backend = webhook.is_some_and(|webhook| row.ties.services.contains(&webhook.1));
+        let is_needed = match row.outcome(column) {
+            Outcome::Unknown => is_backend && row.unknown.is_none(),
+            Outcome::NeverStarted | Outcome::Safe => false,
+            _ => !row.is_job_or_daemon() && row.tone(column) != Tone::Good,
+        };
+        is_needed.then_some(()).ok_or(NoPatch::NotNeeded)?;
+        let object = workload(&self.world, &row.object).ok_or(NoPatch::OtherKind)?;
         let spec = manifest::current(&self.world, self.scenario.epoch, object)["spec"].take();
+        let candidates = match column {
+            Column::Zone => self.spread_patches(row, &spec)?,
+            Column::Upgrade => vec![self.budget_patch(row, &spec)?],
+        };
         let mut best = None::<Patch>;
-        for constraints in self.candidates(row, &spec) {
-            let mut patch = Patch::new(row, &spec, &constraints);
+        for mut patch in candidates {
             let Some(after) = self.try_out(&patch, budget).await else {
                 continue;
             };
-            if after.rank() > best.as_ref().map_or(row, |best| &best.after).rank() {
+            let is_better = match (row.outcome(column), after.outcome(column)) {
+                (_, Outcome::Unknown | Outcome::Blocked | Outcome::Down) => false,
+                (Outcome::Blocked, _) => true,
+                (Outcome::Unknown, _) if best.is_none() => true,
+                _ => after.rank(column) > best.as_ref().map_or(row, |best| &best.after).rank(column),
+            };
+            if is_better {
                 patch.after = after;
-                if best.insert(patch).after.outcome == Outcome::Safe {
+                if best.insert(patch).after.outcome(column) == Outcome::Safe {
                     break;
                 }
             }
@@ -168,173 +175,103 @@ impl ZoneTable {
         best.ok_or(NoPatch::NoImprovement)
     }
 
-    /// The lists of spread constraints to try, with the smallest change first.
-    fn candidates(&self, row: &Row, spec: &Value) -> Vec<Vec<Value>> {
-        let written = spec["template"]["spec"]["topologySpreadConstraints"]
-            .as_array()
-            .cloned()
-            .unwrap_or_default();
-        let count = row.min_pods().max(2);
-        let spread = self
-            .world
-            .zone_spreads(&[(row.pods.clone(), count, row.max_surge.clone())])[0];
-        let is_strict = |constraint: &Value| constraint["whenUnsatisfiable"] != "ScheduleAnyway";
-        let is_zonal = |constraint: &Value| ZONE_KEYS.iter().any(|key| constraint["topologyKey"] == *key);
-
-        let mut repaired = written.clone();
-        if spread != ZoneSpread::Required && !repaired.iter().any(|one| is_zonal(one) && is_strict(one)) {
-            // kubectl cannot merge two constraints with one key, so the required spread replaces a preferred one.
-            let position = repaired.iter().position(|one| one["topologyKey"] == ZONE_KEYS[0]);
-            let range = position.map_or(repaired.len()..repaired.len(), |index| index..index + 1);
-            let required = json!({
-                "maxSkew": 1, "topologyKey": ZONE_KEYS[0], "whenUnsatisfiable": "DoNotSchedule", "labelSelector": spec["selector"],
-            });
-            repaired.splice(range, [required]);
+    /// The option of kubectl for an object's namespace, if its manifest states one.
+    pub(super) fn namespace_option(&self, object: &ObjectRef) -> String {
+        if object.namespace.is_empty() || origin_of(&self.scenario, object).is_namespace_assumed {
+            return String::new();
         }
-        for constraint in repaired.iter_mut().filter(|one| is_zonal(one) && is_strict(one)) {
-            constraint["nodeTaintsPolicy"] = "Honor".into();
-            if spread == ZoneSpread::Unmatched || constraint["labelSelector"].is_null() {
-                constraint["labelSelector"] = spec["selector"].clone();
-            }
-            let mut keys = constraint["matchLabelKeys"]
-                .as_array()
-                .cloned()
-                .unwrap_or_default();
-            keys.extend((!keys.contains(&HASH_LABEL.into())).then(|| HASH_LABEL.into()));
-            constraint["matchLabelKeys"] = keys.into();
-            if constraint["maxSkew"].as_u64() >= Some(count as u64) {
-                constraint["maxSkew"] = 1.into();
-            }
-            let remaining_zones = self.zones.len().max(2) - 1;
-            if constraint["minDomains"].as_u64() > Some(remaining_zones as u64) {
-                constraint["minDomains"] = remaining_zones.into();
-            }
-        }
-        let mut all_repaired = repaired.clone();
-        for constraint in all_repaired.iter_mut().filter(|one| is_strict(one)) {
-            constraint["nodeTaintsPolicy"] = "Honor".into();
-        }
-
-        let needs_only_replica = row.min_pods() < 2 && spread == ZoneSpread::Required;
-        let mut candidates = vec![written.clone(), repaired, all_repaired];
-        candidates.dedup();
-        candidates.retain(|candidate| needs_only_replica || *candidate != written);
-        candidates
+        format!(" -n {}", shell_word(&object.namespace))
     }
 
-    /// The workload's row with the patch, or after a further rollout if that is worse. `None` if a rollout does not
-    /// finish, or another workload suffers.
-    async fn try_out(&self, patch: &Patch, budget: &mut WorkBudget) -> Option<Row> {
-        let (workload, mut world, mut worst) = (&patch.after.object, self.world.clone(), None::<Row>);
-        let restart = json!({ "spec": { "template": { "metadata": { "annotations": { "kubeloupe/rollout": "again" } } } } });
-        for requests in [&patch.requests[..], &[request(workload, &restart)]] {
-            for request in requests {
-                let text = request.to_string();
-                let source = Source {
-                    name: "",
-                    bytes: text.as_bytes(),
-                };
-                let action = read_action(source, &mut world, self.scenario.epoch, Limits::default()).ok()?;
-                world.apply_silently(&action).ok()?;
-            }
-            runs::settle(&mut world, budget).await;
-            let Facts::Deployment(facts) = &deployment(&world, workload)?.facts else {
-                return None;
-            };
-            let status = &facts.status;
-            ([status.replicas, status.updated_replicas, status.ready_replicas] == [facts.spec.replicas; 3])
-                .then_some(())?;
-
-            for row in judge_all(&world, &self.scenario, &|_| (), budget).await.ok()? {
-                let earlier = self.rows.iter().find(|earlier| earlier.object == row.object);
-                if row.object == *workload {
-                    worst = worst.into_iter().chain([row]).min_by_key(Row::rank);
-                } else if !row.is_auxiliary() && earlier.is_some_and(|earlier| row.outcome < earlier.outcome)
-                {
-                    return None;
-                }
-            }
-        }
-        worst
+    /// Adds a merge patch. It replaces whole lists, so the command's result is the one that was simulated.
+    pub(super) fn add_change(&self, patch: &mut Patch, resource: &str, object: &ObjectRef, body: &Value) {
+        let (name, namespace) = (shell_word(&object.name), self.namespace_option(object));
+        let text = shell_quote(&body.to_string());
+        patch.commands.push(format!(
+            "kubectl patch {resource} {name}{namespace} --type merge -p {text}"
+        ));
+        patch.requests.push(merge_request(object, body));
     }
-}
 
-impl Patch {
-    /// The change that gives a Deployment with this `spec` two replicas and these constraints. It has no result yet.
-    fn new(row: &Row, spec: &Value, constraints: &[Value]) -> Self {
-        let written = spec["template"]["spec"]["topologySpreadConstraints"]
-            .as_array()
-            .map_or(&[][..], Vec::as_slice);
+    /// A change that gives a Deployment at least `count` Pods, and makes `change` to it. It has no result yet.
+    pub(super) fn scaling_patch(&self, row: &Row, column: Column, count: usize, mut change: Value) -> Patch {
         let mut patch = Patch {
             commands: Vec::new(),
             requests: Vec::new(),
             diff: Vec::new(),
+            column,
             after: row.clone(),
-            adds_replica: row.wanted < 2,
-            changes_template: constraints != written,
+            wanted: row.wanted,
+            changes_template: !change.is_null(),
         };
-        let mut change = json!({});
-        if patch.changes_template {
-            change["spec"]["template"]["spec"]["topologySpreadConstraints"] = constraints.into();
-        }
         match &row.autoscaler {
-            Some(autoscaler) if autoscaler.min < 2 => {
-                let body = json!({ "spec": { autoscaler.min_field: 2 } });
-                patch.commands.push(command(
-                    autoscaler.resource,
-                    &autoscaler.object.name,
-                    &row.object,
-                    &body,
-                ));
-                patch.requests.push(request(&autoscaler.object, &body));
-                patch.diff.push(format!(
-                    "  # {} {}",
-                    autoscaler.object.kind, autoscaler.object.name
-                ));
+            _ if count <= row.wanted => {}
+            Some(autoscaler) => {
+                let body = json!({ "spec": { autoscaler.min_field: count } });
+                self.add_change(&mut patch, autoscaler.resource, &autoscaler.object, &body);
+                patch.diff.push(diff::heading(&autoscaler.object));
                 patch
                     .diff
-                    .extend(diff::number(autoscaler.min_field, autoscaler.min, 2));
-                patch.diff.extend(
-                    patch
-                        .changes_template
-                        .then(|| format!("  # Deployment {}", row.object.name)),
-                );
+                    .extend(diff::number(autoscaler.min_field, autoscaler.min, count));
+                patch
+                    .diff
+                    .extend(patch.changes_template.then(|| diff::heading(&row.object)));
             }
-            None if patch.adds_replica => change["spec"]["replicas"] = 2.into(),
-            _ => {}
+            None => {
+                change["spec"]["replicas"] = count.into();
+                patch.diff.extend(diff::number("replicas", row.wanted, count));
+            }
         }
-        if change["spec"]["replicas"] == 2 {
-            patch.diff.extend(diff::number("replicas", row.wanted, 2));
+        if !change.is_null() {
+            self.add_change(&mut patch, "deployment", &row.object, &change);
         }
-        patch.diff.extend(diff::constraints(written, constraints));
-        if change["spec"].is_object() {
-            patch
-                .commands
-                .push(command("deployment", &row.object.name, &row.object, &change));
-        }
-        if patch.adds_replica {
-            change["spec"]["replicas"] = 2.into();
-        }
-        patch
-            .requests
-            .extend(change["spec"].is_object().then(|| request(&row.object, &change)));
         patch
     }
 }
 
-/// A merge patch replaces the whole list of constraints, so the result is the one that was simulated.
-fn command(resource: &str, name: &str, workload: &ObjectRef, body: &Value) -> String {
-    let (name, namespace) = (shell_word(name), shell_word(&workload.namespace));
-    format!(
-        "kubectl patch {resource} {name} -n {namespace} --type merge -p {}",
-        shell_quote(&body.to_string())
-    )
-}
-
-fn request(object: &ObjectRef, body: &Value) -> Value {
-    let mut target = json!({ "kind": object.kind, "name": object.name, "type": "merge", "body": body });
-    if !object.namespace.is_empty() {
-        target["namespace"] = object.namespace.as_str().into();
+impl Patch {
+    /// Introduces the change, with its condition.
+    pub fn condition(&self, lang: Lang) -> String {
+        let (after, kept) = (&self.after, self.after.kept());
+        let form = match self.column {
+            _ if self.wanted == 1 && after.wanted > 1 => "twice",
+            Column::Zone => "protect",
+            Column::Upgrade if kept == 0 => "restart",
+            Column::Upgrade => "enough",
+        };
+        tr!(
+            lang,
+            zones_patch_condition,
+            form = form,
+            name = &after.object.name,
+            count = kept
+        )
     }
-    json!({ "patch": target })
+
+    pub fn cost(&self, lang: Lang) -> String {
+        let count = self.after.wanted.saturating_sub(self.wanted);
+        let pods = (count > 0).then(|| tr!(lang, zones_patch_pods, count = count));
+        let other = match self.column {
+            Column::Zone if self.changes_template => tr!(lang, zones_patch_rollout),
+            Column::Zone => "",
+            Column::Upgrade if self.after.kept() == 0 => tr!(lang, zones_patch_outage),
+            Column::Upgrade => tr!(lang, zones_patch_slower),
+        };
+        join_sentences(pods.unwrap_or_default(), other, lang)
+    }
+
+    /// What the simulation of the change has shown.
+    pub fn result(&self, lang: Lang) -> String {
+        let result = self.after.cell(self.column, 1, lang).result;
+        let (column, assumed) = match self.column {
+            Column::Zone => ("zone", self.after.assumed_nodes(1, lang)),
+            Column::Upgrade => ("upgrade", None),
+        };
+        let sentence = tr!(lang, zones_patch_result, column = column, result = result);
+        join_sentences(sentence, &assumed.unwrap_or_default(), lang)
+    }
+
+    pub fn tone(&self) -> Tone {
+        self.after.tone(self.column)
+    }
 }

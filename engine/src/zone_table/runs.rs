@@ -6,30 +6,34 @@ use crate::{Run, Session};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::controllers::node_lifecycle::{NodeFault, ZoneKey};
-use kubeloupe_core::object::{Duration, Name, Time};
+use kubeloupe_core::object::{Duration, Name, Object, Time};
 use kubeloupe_core::sim::internal::Effects;
 use kubeloupe_core::sim::{Action, Fault, Schedule, World};
 use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::survival::Survival;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use tiny_sort::stable::sort_by_key;
 
 /// The most time that the user's actions get to have their effects, because a cluster need not come to rest.
 const MAX_TIME_FOR_ACTIONS: Duration = Duration::from_secs(2 * 3600);
-/// The same for a patch that is tried out.
-const MAX_TIME_FOR_PATCH: Duration = Duration::from_secs(15 * 60);
 /// What one step costs, in the units of a [`WorkBudget`].
 const STEP_COST: usize = 512;
 
-/// The Nodes of each zone, ordered by their names.
+/// The Nodes, ordered by their names.
+pub(super) fn nodes(world: &World) -> Vec<Arc<Object>> {
+    let kind = world.cluster().kind_named(NODE).into_iter();
+    let mut nodes = Vec::from_iter(kind.flat_map(|kind| world.api().of_kind(kind)).cloned());
+    sort_by_key(&mut nodes, |node| world.cluster().names.text(node.meta.name));
+    nodes
+}
+
+/// The Nodes of each zone.
 pub(super) fn zones(world: &World) -> BTreeMap<String, Vec<Name>> {
-    let (cluster, mut zones) = (world.cluster(), BTreeMap::<String, Vec<Name>>::new());
-    let nodes = cluster.kind_named(NODE).into_iter();
-    let mut nodes = Vec::from_iter(nodes.flat_map(|kind| world.api().of_kind(kind)));
-    sort_by_key(&mut nodes, |node| cluster.names.text(node.meta.name));
-    for node in nodes {
-        let zone = cluster.names.text(ZoneKey::of(node).zone);
+    let mut zones = BTreeMap::<String, Vec<Name>>::new();
+    for node in nodes(world) {
+        let zone = world.cluster().names.text(ZoneKey::of(&node).zone);
         zones.entry(zone.to_owned()).or_default().push(node.meta.name);
     }
     zones.remove("");
@@ -68,47 +72,74 @@ fn whole_second(time: Time) -> Time {
     (time + Duration(Duration::from_secs(1).0 - 1)).truncate_to_seconds()
 }
 
-/// Takes steps until the cluster is at rest.
-pub(super) async fn settle(world: &mut World, budget: &mut WorkBudget) {
-    let limit = world.now() + MAX_TIME_FOR_PATCH;
-    while world.now() < limit
-        && let Some(action) = world.next(Schedule::Fair)
-        && world.apply_silently(&action).is_ok()
-    {
-        budget.record_work(STEP_COST).await;
-    }
+/// A copy of the cluster that is disrupted, and what that does to its workloads.
+pub(super) struct Disruption {
+    pub(super) world: World,
+    pub(super) survival: Survival,
+    schedule: Schedule,
+    position: usize,
 }
 
-/// Fails some nodes, and follows the workloads to the end. `survival` has sampled `world`. Returns the last time.
-pub(super) async fn fail(
-    (mut world, survival): (World, &mut Survival),
-    nodes: &[Name],
-    schedule: Schedule,
-    budget: &mut WorkBudget,
-) -> Time {
-    let mut end = run_end::after_action(world.now());
-    let mut position = 0;
-    let mut faults = nodes
-        .iter()
-        .map(|&node| Action::Fault(Fault::Nodes(NodeFault::Node { node, down: true })));
-    while let Some(action) = faults.next().or_else(|| world.next(schedule)) {
-        if action == Action::Advance {
-            survival.sample(&world, position, world.now());
-            if world.next_due().is_some_and(|due| due > end) {
-                break;
+impl Disruption {
+    /// `survival` has sampled `world`.
+    pub(super) fn new(world: World, survival: Survival, schedule: Schedule) -> Self {
+        Disruption {
+            world,
+            survival,
+            schedule,
+            position: 0,
+        }
+    }
+
+    /// Returns whether the step was possible.
+    pub(super) fn apply(&mut self, action: &Action) -> bool {
+        let mut effects = Effects::default();
+        let is_applied = self.world.apply_with(action, &mut effects).is_ok();
+        self.survival.observe(action, effects.as_slice());
+        self.position += 1;
+        is_applied
+    }
+
+    pub(super) fn sample(&mut self) {
+        self.survival.sample(&self.world, self.position, self.world.now());
+    }
+
+    /// Takes all steps of the current time. Returns whether anything happens later.
+    pub(super) async fn finish_instant(&mut self, budget: &mut WorkBudget) -> bool {
+        loop {
+            budget.record_work(STEP_COST).await;
+            match self.world.next(self.schedule) {
+                Some(action) if action != Action::Advance && self.apply(&action) => {}
+                last => {
+                    self.sample();
+                    return last == Some(Action::Advance);
+                }
             }
         }
-        let mut effects = Effects::default();
-        if world.apply_with(&action, &mut effects).is_err() {
-            break;
-        }
-        survival.observe(&action, effects.as_slice());
-        if action == Action::Advance {
-            end = run_end::postponed(end, &world, survival);
-        }
-        position += 1;
-        budget.record_work(STEP_COST).await;
     }
-    survival.sample(&world, position, world.now());
-    world.now()
+
+    /// Takes all steps up to this time.
+    pub(super) async fn sleep(&mut self, until: Time, budget: &mut WorkBudget) {
+        while self.world.now() < until {
+            match self.world.next_due() {
+                Some(due) if due <= until => self.apply(&Action::Advance),
+                _ => self.apply(&Action::Fault(Fault::Sleep(until))),
+            };
+            self.finish_instant(budget).await;
+        }
+    }
+
+    /// Fails some nodes, and follows the workloads to the end.
+    pub(super) async fn fail(&mut self, nodes: &[Name], budget: &mut WorkBudget) {
+        let mut end = run_end::after_action(self.world.now());
+        for &node in nodes {
+            self.apply(&Action::Fault(Fault::Nodes(NodeFault::Node { node, down: true })));
+        }
+        while self.finish_instant(budget).await
+            && self.world.next_due().is_some_and(|due| due <= end)
+            && self.apply(&Action::Advance)
+        {
+            end = run_end::postponed(end, &self.world, &self.survival);
+        }
+    }
 }

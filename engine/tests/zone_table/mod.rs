@@ -1,12 +1,17 @@
 //! The table of zones.
 
 mod dumps;
+mod gate;
 mod patches;
 mod rows;
+mod services;
 mod starting;
+mod upgrade;
 
 use kubeloupe_core::slices::{WorkBudget, run_to_completion};
-use kubeloupe_engine::zone_table::{InputFile, InputOptions, TableError, ZoneTable, read_input};
+use kubeloupe_engine::zone_table::{
+    Column, InputFile, InputOptions, ReportOptions, TableError, ZoneTable, read_input,
+};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang::En;
 use serde_json::Value;
@@ -32,9 +37,12 @@ fn table(objects: &[Value]) -> ZoneTable {
 /// The JSON of `kubeloupe zones`.
 fn report(table: &ZoneTable, with_patches: bool) -> Value {
     let rows = (0..table.rows.len()).filter(|_| with_patches);
-    let offers =
-        Vec::from_iter(rows.map(|index| run_to_completion(table.offer(index, &mut WorkBudget::default()))));
-    serde_json::to_value(table.report(&offers, En)).unwrap()
+    let offer = |index, column| run_to_completion(table.offer(index, column, &mut WorkBudget::default()));
+    let options = ReportOptions {
+        offers: Vec::from_iter(rows.map(|index| Column::ALL.map(|column| offer(index, column)))),
+        ..ReportOptions::default()
+    };
+    serde_json::to_value(table.report(&options, En)).unwrap()
 }
 
 #[track_caller]
@@ -65,4 +73,19 @@ fn autoscaler(name: &str, min: u32, max: u32) -> Value {
     crate::scheduler::yaml(&format!(
         "{{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {{name: {name}}}, spec: {{minReplicas: {min}, maxReplicas: {max}, {target}}}}}"
     ))
+}
+
+/// A budget for the Pods with this `app` label. `limit` is a field such as `minAvailable: 2`.
+fn budget(app: &str, limit: &str) -> Value {
+    crate::scheduler::yaml(&format!(
+        "{{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {{name: {app}}}, spec: {{selector: {{matchLabels: {{app: {app}}}}}, {limit}}}}}"
+    ))
+}
+
+/// Whether the entry meets a condition of `--fail-on`.
+fn meets(entry: &Value, condition: &str) -> bool {
+    entry["conditions"]
+        .as_array()
+        .unwrap()
+        .contains(&condition.into())
 }

@@ -43,7 +43,7 @@ fn patch_changes_the_autoscaler_and_keeps_other_constraints() {
         .map(|command| command.as_str().unwrap().to_owned());
     assert_eq!(
         scaled,
-        r#"kubectl patch hpa web -n default --type merge -p '{"spec":{"minReplicas":2}}'"#
+        r#"kubectl patch hpa web -n default --type merge -p '{"spec":{"minReplicas":3}}'"#
     );
     assert!(
         changed.contains("kubernetes.io/hostname")
@@ -96,6 +96,44 @@ fn no_patch_where_it_is_unsafe_or_does_not_help() {
         assert!(
             entry(&report, name)["noPatch"].as_str().unwrap().contains(reason),
             "{name}"
+        );
+    }
+}
+
+#[test]
+fn command_names_a_namespace_only_if_the_manifest_does() {
+    let [mut stated, mut silent] = ["stated", "silent"].map(|name| workload("Deployment", name, 1, ""));
+    stated["metadata"]["namespace"] = "shop".into();
+    silent["metadata"].as_object_mut().unwrap().remove("namespace");
+    let report = report(&table(&[stated, silent]), true);
+    for (name, has_namespace) in [("stated", true), ("silent", false)] {
+        let row = entry(&report, name);
+        for patch in [&row["patch"], &row["upgrade"]["patch"]] {
+            let mut commands = patch["commands"].as_array().unwrap().iter();
+            assert!(
+                commands.all(|command| command.as_str().unwrap().contains(" -n shop") == has_namespace),
+                "{row}"
+            );
+        }
+    }
+}
+
+#[test]
+fn patch_needs_the_room_that_unrelated_workloads_leave() {
+    let requests = "containers: [{resources: {requests: {cpu: '3'}}}]";
+    let nodes = ["a", "b", "c"].map(|zone| {
+        yaml(&format!(
+            "{{apiVersion: v1, kind: Node, metadata: {{name: {zone}, labels: {{topology.kubernetes.io/zone: {zone}}}}}, status: {{allocatable: {{cpu: '4'}}}}}}"
+        ))
+    });
+    for (others, is_offered) in [(0, true), (2, false)] {
+        let workloads = [("web", 1), ("other", others)]
+            .map(|(name, count)| workload("Deployment", name, count, requests));
+        let report = report(&table(&[&nodes[..], &workloads].concat()), true);
+        assert_eq!(
+            entry(&report, "web")["upgrade"]["patch"].is_object(),
+            is_offered,
+            "{report:#}"
         );
     }
 }

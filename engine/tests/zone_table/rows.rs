@@ -51,7 +51,7 @@ fn each_workload_gets_its_worst_zone_and_the_worst_comes_first() {
     );
     let singles = &table.groups(En)[1];
     assert_eq!(
-        (singles.rows.len(), singles.result.as_str()),
+        (singles.rows.len(), singles.cells[0].result.as_str()),
         (3, "Down for about 6 minutes")
     );
     let is_unsafe = |name| {
@@ -148,33 +148,43 @@ fn assumptions_create_no_safety() {
             .unwrap()
             .contains("exist in several zones")
     );
-    assert_eq!(entry(&report, "pooled")["conditions"], json!(["unsafe"]));
+    assert_eq!(
+        entry(&report, "pooled")["conditions"],
+        json!(["unsafe", "upgrade"])
+    );
     assert!(
         table
             .rows
             .iter()
-            .all(|row| row.tone() != kubeloupe_engine::zone_table::Tone::Good)
+            .all(|row| row.tone(Column::Zone) != kubeloupe_engine::zone_table::Tone::Good)
     );
 }
 
 #[test]
 fn row_and_patch_name_a_node_label_that_is_only_assumed() {
     for (key, has_patch, conditions) in [
-        ("topology.kubernets.io/zone", false, json!(["unsafe"])),
-        ("failure-domain.beta.kubernetes.io/zone", false, json!(["unsafe"])),
+        ("topology.kubernets.io/zone", false, json!(["unsafe", "upgrade"])),
+        (
+            "failure-domain.beta.kubernetes.io/zone",
+            false,
+            json!(["unsafe", "upgrade"]),
+        ),
         (
             "topology.kubernetes.io/zones",
             true,
-            json!(["interruption", "degraded", "unsafe"]),
+            json!(["interruption", "degraded", "unsafe", "upgrade"]),
         ),
     ] {
         let spread = spread("web", HONORED).replace(ZONE, key);
         let table = table(&[workload("Deployment", "web", 3, &spread)]);
-        assert_ne!(table.rows[0].tone(), kubeloupe_engine::zone_table::Tone::Good);
+        assert_ne!(
+            table.rows[0].tone(Column::Zone),
+            kubeloupe_engine::zone_table::Tone::Good
+        );
         let sentence = format!("the Nodes have the label {key}.");
-        assert!(table.groups(En)[0].cause.contains(&sentence), "{key}");
+        assert!(table.groups(En)[0].cells[0].cause.contains(&sentence), "{key}");
         assert_eq!(entry(&report(&table, false), "web")["conditions"], conditions);
-        let offer = run_to_completion(table.offer(0, &mut WorkBudget::default()));
+        let offer = run_to_completion(table.offer(0, Column::Zone, &mut WorkBudget::default()));
         assert_eq!(
             offer.is_ok_and(|patch| patch.result(En).contains(&sentence)),
             has_patch
@@ -183,16 +193,76 @@ fn row_and_patch_name_a_node_label_that_is_only_assumed() {
 }
 
 #[test]
-fn autoscaler_that_allows_one_pod_is_no_guarantee() {
+fn autoscaled_workload_is_judged_at_its_minimum_and_after_a_scale_down() {
+    let rule = spread("web", &format!("{HONORED}, matchLabelKeys: [pod-template-hash]"));
+    for (min, result, cause, remedy) in [
+        (1, "interrupted", "autoscaler", "minimum to 5"),
+        (2, "stayed-up", "scale-down", "minimum to 5"),
+        (4, "stayed-up", "scale-down", "minimum to 5"),
+        (5, "stayed-up", "required", ""),
+    ] {
+        let objects = [
+            workload("Deployment", "web", 6, &rule),
+            autoscaler("web", min, 10),
+        ];
+        let report = report(&table(&objects), true);
+        assert_rows(&report, &[["web", result, cause]]);
+        let web = entry(&report, "web");
+        assert_eq!((&web["desired"], meets(web, "unsafe")), (&json!(min), min < 5));
+        assert!(web["remedy"].as_str().unwrap_or("").contains(remedy), "{web}");
+        assert_eq!(web["patch"]["diff"][2] == "+ minReplicas: 5", min < 5, "{web}");
+    }
+}
+
+#[test]
+fn one_pod_in_each_zone_survives_any_scale_down() {
+    let rule = format!(
+        "affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: [{{topologyKey: {ZONE}, labelSelector: {{matchLabels: {{app: web}}}}}}]}}}}"
+    );
+    let objects = [workload("Deployment", "web", 2, &rule), autoscaler("web", 2, 10)];
+    assert_rows(
+        &report(&table(&objects), false),
+        &[["web", "stayed-up", "required"]],
+    );
+}
+
+#[test]
+fn stateful_set_is_unsafe_below_an_integer_budget_or_without_half_of_its_pods() {
+    let in_two_zones = format!(
+        "affinity: {{nodeAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: {{nodeSelectorTerms: [{{matchExpressions: [{{key: {ZONE}, operator: In, values: [zone-a, zone-b]}}]}}]}}}}}}, "
+    );
+    for (kind, replicas, zones, limit, lowest, is_unsafe) in [
+        ("StatefulSet", 3, "", "minAvailable: 2", 2, false),
+        ("StatefulSet", 3, &*in_two_zones, "minAvailable: 2", 1, true),
+        ("StatefulSet", 3, &*in_two_zones, "maxUnavailable: 1", 1, true),
+        ("StatefulSet", 3, &*in_two_zones, "minAvailable: 1", 1, false),
+        ("StatefulSet", 6, "", "minAvailable: 5", 4, true),
+        ("StatefulSet", 6, "", "maxUnavailable: 1", 4, false),
+        ("StatefulSet", 6, "", "minAvailable: 80%", 4, false),
+        ("Deployment", 3, &*in_two_zones, "minAvailable: 2", 1, false),
+    ] {
+        let spec = format!("{zones}{}", spread("db", HONORED));
+        let report = report(
+            &table(&[workload(kind, "db", replicas, &spec), budget("db", limit)]),
+            false,
+        );
+        let db = entry(&report, "db");
+        assert_eq!(
+            json!([db["lowest"], meets(db, "unsafe"), db["cause"] == "below-budget"]),
+            json!([lowest, is_unsafe, is_unsafe]),
+            "{limit}: {db}"
+        );
+    }
+}
+
+#[test]
+fn row_says_when_only_an_assumed_disk_keeps_it_down() {
     let report = report(
-        &table(&[
-            workload("Deployment", "web", 3, &spread("web", HONORED)),
-            autoscaler("web", 1, 5),
-        ]),
+        &table(&[workload("Deployment", "web", 1, &mounts("data")), yaml(CLAIM)]),
         false,
     );
-    assert_rows(&report, &[["web", "stayed-up", "autoscaler"]]);
-    assert_eq!(entry(&report, "web")["spreadRequired"], false);
+    let message = entry(&report, "web")["message"].as_str().unwrap();
+    assert!(message.contains("only assumed to be zonal"), "{message}");
 }
 
 #[test]
@@ -213,7 +283,10 @@ fn reports_keep_names_as_text_and_have_no_private_values() {
             "{apiVersion: example.com/v1, kind: Broker, metadata: {name: 'a|[b](c)<i>'}, spec: {password: hunter2}}",
         ),
     ]);
-    let (report, markdown) = (report(&table, true), table.markdown(&[], En));
+    let (report, markdown) = (
+        report(&table, true),
+        table.markdown(&ReportOptions::default(), En),
+    );
     assert!(entry(&report, "web")["patch"].is_object());
     assert!(!format!("{report}{markdown}").contains("hunter2"));
     assert!(
@@ -237,7 +310,7 @@ fn spread_that_a_rollout_can_undo_is_not_green() {
         let web = entry(&report, "web");
         assert_eq!(web["spreadRequired"], true);
         assert_eq!(
-            [web["patch"].is_object(), web["conditions"] == json!(["unsafe"])],
+            [web["patch"].is_object(), meets(web, "unsafe")],
             [cause == "rollout"; 2],
             "{web}"
         );
@@ -265,7 +338,7 @@ fn what_defeats_a_required_spread_is_named_and_fails_a_pipeline() {
             "inline-disk",
         ),
         (vec![web("schedulerName: other")], "unknown", "unsimulated"),
-        (vec![web("hostname: a"), yaml(paused)], "stayed-up", "autoscaler"),
+        (vec![web("hostname: a"), yaml(paused)], "interrupted", "only-pod"),
         (vec![pinned], "down", "one-zone"),
     ] {
         let report = report(&table(&objects), true);

@@ -1,8 +1,9 @@
 ### The table of zones.
 
 zones_own_nodes = The input has its own Nodes, so its zones cannot be chosen. Leave out the option for the zones.
-zones_no_zones = No Node has the label topology.kubernetes.io/zone, so there is no zone to fail. If the input is a dump, make it with its Nodes: `kubectl get all,nodes,pvc,pv -A -o json`.
+zones_no_zones = No Node has the label topology.kubernetes.io/zone, so there is no zone to fail. If the input is a dump, make it with its Nodes: `kubectl get all,nodes,pvc,pv,sc,pdb -A -o json`.
 zones_no_workloads = The input has no workload with Pods. Give the manifests of a Deployment or a StatefulSet, or a dump with its Pods. For a scenario file, use `kubeloupe run`.
+zones_no_baseline = { $name } is not a report of this command. Make a baseline with `kubeloupe zones FILE --json > baseline.json`.
 zones_share = { $share ->
     [only] The only workload
     [both] Both workloads
@@ -14,6 +15,11 @@ zones_headline = { $result ->
     [never-started] { $subject } never started
     [unknown] { $subject } may go down when a zone fails, but the input cannot tell
     [none] There are only Jobs and DaemonSets
+    [unread] No workload could be read
+    [below-budget] { $subject } can fall below { $count ->
+        [1] its budget
+       *[other] their budgets
+        } when a zone fails
     [unprotected] { $subject } { $count ->
         [1] stays
        *[other] stay
@@ -31,7 +37,30 @@ zones_headline = { $result ->
        *[other] stay
         } up when a zone fails
     }
+zones_headline_blocked = { $is_only ->
+    [yes] { $zones }, and it blocks a node upgrade
+   *[no] { $count ->
+        [1] { $zones }, and 1 blocks a node upgrade
+       *[other] { $zones }, and { $count } block a node upgrade
+        }
+    }
 zones_count = { $result ->
+    [below-budget] { $count ->
+        [1] 1 can fall below its budget.
+       *[other] { $count } can fall below their budgets.
+        }
+    [upgrade-down] { $count ->
+        [1] 1 goes down during an upgrade.
+       *[other] { $count } go down during an upgrade.
+        }
+    [upgrade-short] { $count ->
+        [1] 1 lacks Pods after an upgrade.
+       *[other] { $count } lack Pods after an upgrade.
+        }
+    [upgrade-unprotected] { $count ->
+        [1] 1 has no budget that protects it during an upgrade.
+       *[other] { $count } have no budget that protects them during an upgrade.
+        }
     [never-started] { $count } never started.
     [unknown] { $count } cannot be judged from the input.
     [unprotected] { $count ->
@@ -49,13 +78,24 @@ zones_count = { $result ->
     }
 zones_changed = This includes your changes in the simulation.
 zones_column_workload = Workload
-zones_column_result = Worst result
-zones_column_cause = Cause
-zones_column_remedy = What to do
-zones_unnamed = Skipped input
+zones_column_zone = A zone fails
+zones_column_upgrade = Nodes are upgraded
+zones_unread = { $count ->
+    [0] A part of the input could not be read, and may hold workloads.
+    [1] One file could not be read, and may hold workloads: { $names }
+   *[other] { $more ->
+        [0] { $count } files could not be read, and may hold workloads: { $names }
+       *[other] { $count } files could not be read, and may hold workloads: { $names } and { $more } more
+        }
+    }
 zones_subject = { $form ->
     [custom] { $kind } ({ $group })
     [kind] { $kind }
+    [together] { $count ->
+        [1] { $kind }, judged with others behind 1 Service
+       *[other] { $count } { $kind }s, 1 Service
+        }
+    [autoscaled] { $kind }, { $min } to { $max } Pods
     [single] { $max ->
         [1] { $kind }, 1 Pod
        *[other] { $kind }, { $max } Pods
@@ -90,6 +130,23 @@ zones_result = { $form ->
     [daemon] Missing in the failed zone
     [job] Can be delayed
     [job-fails] Can fail
+    [below-budget] { $count ->
+        [1] Falls to { $working } of { $wanted }
+       *[other] Fall to { $working } of { $wanted }
+        }
+    [blocked] { $count ->
+        [1] Blocks the upgrade
+       *[other] Block the upgrade
+        }
+    [restart] { $count ->
+        [1] Down while its Pod restarts
+       *[other] Down while their Pods restart
+        }
+    [restart-all] { $count ->
+        [1] Down while its Pods restart
+       *[other] Down while their Pods restart
+        }
+    [with-nodes] Replaced with the nodes
    *[safe] { $count ->
         [1] Stays up
        *[other] Stay up
@@ -111,6 +168,7 @@ zones_risk = { $count ->
         [selector-unmatched] The selector of its spread constraint does not match its Pods.
         [selector-shared] Its spread constraint also counts other workloads.
         [rollout] A rollout can put all its Pods in one zone, because the constraint also counts the old ones.
+        [scale-down] Scaling down can leave its Pods in one zone.
         [affinity] A required affinity ties its Pods to other Pods.
         [job] It is affected only if a zone fails while it runs.
         [daemon] Its Pods stay with their nodes.
@@ -131,6 +189,7 @@ zones_risk = { $count ->
         [selector-unmatched] The selectors of their spread constraints do not match their Pods.
         [selector-shared] Their spread constraints also count other workloads.
         [rollout] A rollout can put all their Pods in one zone, because the constraints also count the old ones.
+        [scale-down] Scaling down can leave the Pods of each in one zone.
         [affinity] Required affinities tie their Pods to other Pods.
         [job] They are affected only if a zone fails while they run.
         [daemon] Their Pods stay with their nodes.
@@ -155,6 +214,13 @@ zones_pool = { $count ->
    *[other] This assumes that the Nodes that they need exist in several zones.
     }
 zones_label = This assumes that the Nodes have the label { $key }.
+zones_budget_needs = { $count ->
+    [1] Its budget needs { $needed }.
+   *[other] Their budgets need { $needed }.
+    }
+zones_lowest = At the lowest, { $lowest } of { $wanted } Pods work.
+zones_webhook = A new Pod needs the webhook { $name }, which fails closed and can be down.
+zones_assumed_disk = That disk is only assumed to be zonal, because its StorageClass is unknown.
 zones_remedy = { $remedy ->
     [replica] { $count ->
         [1] If it can run twice, add a replica in another zone.
@@ -167,7 +233,12 @@ zones_remedy = { $remedy ->
     [max-skew] Lower maxSkew to 1.
     [selector] Let each constraint select only the Pods of its own workload.
     [spread] Require a spread over zones.
-    [autoscaler] If it can run twice, raise the autoscaler's minimum to 2, and require a spread over zones.
+    [autoscaler] If it can run twice, raise the autoscaler's minimum to { $enough }, and require a spread over zones.
+    [minimum] Raise the autoscaler's minimum to { $enough }.
+    [spread-minimum] Require a spread over zones, and raise the autoscaler's minimum to { $enough }.
+    [below-budget] Spread its Pods over more zones, or add replicas.
+    [webhook] Make the webhook's own Pods survive a zone failure, or set its failurePolicy to Ignore.
+    [duplicate] Check one environment at a time, or remove one of the definitions.
     [rollout] Add pod-template-hash to the matchLabelKeys of the constraint.
     [affinity] Make the affinity a preference, and require a spread over zones.
     [min-domains] Lower minDomains to the number of zones that remain.
@@ -187,7 +258,6 @@ zones_remedy = { $remedy ->
     [operator] Check that it asks for Pods in several zones, or open a dump that has them.
     [operator-pods] See the operator's documentation about failover.
     [skipped] Correct the mistake that the notes name.
-    [unrendered] Open the rendered manifests instead.
     [assumed-claim] Open the claim together with these files.
     [missing-claim] Add pvc and pv to the kinds in the dump.
     [no-zone] Include the Node, with the label topology.kubernetes.io/zone.
@@ -199,33 +269,120 @@ zones_own_placement = The Pods are in one of the placements that the scheduler c
     }
 zones_real_placement = The Pods are in their real placement, which a rollout or an eviction can change. A dump has no probes, so add the time that a Pod needs to become ready.
 zones_zonal_disks = A ReadWriteOnce volume whose provisioner is unknown is assumed to stay in the zone of its first Pod, as a cloud disk does.
+zones_upgrade_method = An upgrade adds a replacement for one node at a time, drains that node, and waits for the evicted Pods to be replaced. A node that cannot be drained stays cordoned.
+zones_at_minimum = An autoscaled workload is judged at its minimum, with at least one Pod.
 zones_scope = The results count working Pods. They say nothing about traffic, quorum or the spare room in the real cluster.
 zones_idle = { $more ->
     [0] These have no Pods now, and are left out: { $names }.
    *[other] These have no Pods now, and are left out: { $names } and { $more } more.
     }
 zones_no_patch = { $reason ->
-    [stateful-set] No patch is offered for a StatefulSet. A further replica helps only if the program replicates its data, and existing disks cannot change zones.
+    [stateful-set] No further replica is offered for a StatefulSet. It helps only if the program replicates its data, and existing disks cannot change zones.
+    [together] No patch is offered, because it serves together with other workloads. Keep each of them in a zone of its own.
+    [several-budgets] No patch is offered, because only you can choose the budget to keep.
     [claim] No patch is offered, because it has a claim or a disk. Two Pods could damage the same data, and a disk in one zone keeps them there.
     [host-path] No patch is offered, because it has a host path. A Pod on another node would see other files.
     [recreate] No patch is offered, because the Recreate strategy suggests that it must not run twice. A changed template would also stop all its Pods.
     [operator] No patch is offered, because an operator would undo it. Change the operator's own resource instead.
     [max-replicas] No patch is offered, because its autoscaler allows only one Pod.
     [old-version] No patch is offered, because nodeTaintsPolicy and matchLabelKeys need Kubernetes 1.27 or later.
-    [no-improvement] No patch is offered, because a further replica or a spread constraint does not improve the simulated result.
-   *[other-kind] Patches are offered only for Deployments.
+    [no-improvement] No patch is offered, because a further replica, a spread constraint or a budget does not improve the simulated result.
+   *[other-kind] No patch is offered for this kind of workload.
     }
-zones_patch_condition = { $adds_replica ->
-    [yes] If { $name } can run twice, change this:
-   *[no] To protect { $name }, change this:
+zones_patch_condition = { $form ->
+    [twice] If { $name } can run twice, change this:
+    [restart] If { $name } can be down while its Pod restarts, change this:
+    [enough] { $count ->
+        [1] If one Pod is enough for { $name }, change this:
+       *[other] If { $count } Pods are enough for { $name }, change this:
+        }
+   *[protect] To protect { $name }, change this:
     }
-zones_patch_cost = { $changes_template ->
-    [yes] The change starts a rollout. A strict spread can leave Pods Pending when a zone is full.
-   *[no] A further Pod needs room in another zone.
+zones_patch_pods = { $count ->
+    [1] A further Pod needs room.
+   *[other] { $count } further Pods need room.
     }
-zones_patch_result = Simulated result: { $result }.
-zones_patch_report = { $result } { $cost } { $condition }
+zones_patch_rollout = The change starts a rollout. A strict spread can leave Pods Pending when a zone is full.
+zones_patch_slower = A drain waits for each replacement to become ready, so an upgrade can take longer.
+zones_patch_outage = Any drain of its node then interrupts it.
+zones_patch_result = { $column ->
+    [upgrade] Simulated upgrade: { $result }.
+   *[zone] Simulated result: { $result }.
+    }
 zones_message = { $result }. { $cause }
-zones_row = { $names }: { $result }
+zones_row = { $title }: { $result }
+zones_named = { $names } ({ $subject })
+zones_marked = { $mark ->
+    [accepted] { $name } [accepted]
+    [unchanged] { $name } [unchanged]
+   *[failed] { $name } [fails]
+    }
+zones_assumption_count = The results rest on { $count } assumptions. To list them, add `--assumptions`.
+zones_gate_failed = { $more ->
+    [0] the condition --fail-on { $condition } is met by { $names }. To let known results pass, use --baseline or --accept.
+   *[other] the condition --fail-on { $condition } is met by { $names } and { $more } more. To let known results pass, use --baseline or --accept.
+    }
+zones_gate_unread = --fail-on fails, because input that may hold workloads was not read. Correct the mistake that the notes name, or leave that file out.
+zones_gate_unused = --accept { $value } matches no workload.
 zones_assumptions = Assumptions
 zones_notes = Notes
+upgrade_risk = { $count ->
+    [1] { $risk ->
+        [budget] { $kept ->
+            [1] Its budget keeps one Pod ready.
+           *[other] Its budget keeps { $kept } Pods ready.
+            }
+        [strict-budget] Its budget allows no eviction.
+        [several-budgets] A Pod with several budgets cannot be evicted.
+        [budget-without-scale] Its budget allows no eviction, because it selects Pods that have no number of replicas, such as a Job's.
+        [replacement] Its budget waits for a replacement that cannot start.
+        [terminating] One of its Pods stays Terminating.
+        [never-started] It has no ready Pod.
+        [not-replaced] An evicted Pod is not replaced.
+        [only-pod] It has only one Pod.
+        [weak-budget] Its budget lets all its Pods be evicted at once.
+        [job] It is affected only if a node is drained while it runs.
+        [daemon] A drain leaves its Pods alone.
+       *[no-budget] No budget keeps one of its Pods ready.
+        }
+   *[other] { $risk ->
+        [budget] { $kept ->
+            [1] Their budgets keep one Pod ready.
+           *[other] Their budgets keep { $kept } Pods ready.
+            }
+        [strict-budget] Their budget allows no eviction.
+        [several-budgets] A Pod with several budgets cannot be evicted.
+        [budget-without-scale] Their budget allows no eviction, because it selects Pods that have no number of replicas, such as a Job's.
+        [replacement] Their budget waits for a replacement that cannot start.
+        [terminating] Each has a Pod that stays Terminating.
+        [never-started] They have no ready Pods.
+        [not-replaced] An evicted Pod is not replaced.
+        [only-pod] Each has only one Pod.
+        [weak-budget] Their budgets let all their Pods be evicted at once.
+        [job] They are affected only if a node is drained while they run.
+        [daemon] A drain leaves their Pods alone.
+       *[no-budget] No budget keeps one of their Pods ready.
+        }
+    }
+upgrade_numbers = { $needed ->
+    [1] PodDisruptionBudget { $name } needs 1 ready Pod, and has { $ready }.
+   *[other] PodDisruptionBudget { $name } needs { $needed } ready Pods, and has { $ready }.
+    }
+upgrade_budgets = { $count ->
+    [1] The budget is { $names }.
+   *[other] The budgets are { $names }.
+    }
+upgrade_remedy = { $remedy ->
+    [strict-budget] Set the budget's maxUnavailable to 1, or add a replica.
+    [several-budgets] Let only one budget select each Pod.
+    [budget-without-scale] Narrow the budget's selector, or give it an integer minAvailable.
+    [terminating] Find the finalizer or the failed node that keeps the Pod.
+    [not-replaced] Make sure that all its Pods can start on new nodes.
+    [only-pod] If two copies can run at once, add a replica and a budget.
+    [autoscaler] If two copies can run at once, raise the autoscaler's minimum to 2, and add a budget.
+    [replicate] If the program supports replication, add a replica and a budget.
+    [plan] Add a replica only if two copies can run at once. Otherwise, plan for the interruption.
+    [weak-budget] Give it a budget of its own, with maxUnavailable: 1.
+    [webhook] Give the webhook's own Pods a budget, or set its failurePolicy to Ignore.
+   *[no-budget] Add a PodDisruptionBudget with maxUnavailable: 1.
+    }

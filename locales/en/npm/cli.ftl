@@ -112,10 +112,7 @@ cli_drain_option = --{ $option } applies only to a drain. Add --drain NODE, or r
 cli_missing_manifests = zones needs manifests or a dump.
 cli_pipe_manifests = Name files or a folder, or use - for standard input, as in: helm template . | kubeloupe zones -
 cli_use_zones = Give a number, or names with optional numbers of Nodes, as in eu-west-1a=6,eu-west-1b=2.
-cli_fail_on_workloads = { $more ->
-    [0] the condition --fail-on { $condition } is met by { $names }. To ignore a workload, pass its name to --accept.
-   *[other] the condition --fail-on { $condition } is met by { $names } and { $more } more. To ignore a workload, pass its name to --accept.
-    }
-cli_accept_unused = --accept { $value } matches no workload.
+cli_baseline_alone = --baseline has no effect without --fail-on.
+cli_add_fail_on = Add the conditions, as in --fail-on unsafe,upgrade.
 progress_simulating = simulating: { $percent }%
 cli_not_text = { $name } is compressed, or is neither UTF-8 nor UTF-16 with a byte order mark. Save it as uncompressed UTF-8.

@@ -204,15 +204,16 @@ option_grace_period = with --drain, replace each pod's grace period
 option_skip_wait = with --drain, do not wait for pods whose deletionTimestamp is older than this
 option_timeout = with --drain, when kubectl gives up; no effect on a deletion
 option_pod_selector = with --drain, evict only the pods with these labels
-zones_summary = Fails each zone in turn, and says which workloads can go down, why, and what to change.
+zones_summary = Says what a zone failure and a node upgrade do to each workload, why, and what to change.
 zones_details =
     FILE has manifests or a dump. It can also be a folder, an archive, or - for standard input:
 
       helm template . | kubeloupe zones -
-      kubectl get all,nodes,pvc,pv -A -o json | kubeloupe zones -
+      kubectl get all,nodes,pvc,pv,sc,pdb -A -o json | kubeloupe zones -
 
-    Each workload gets its worst result. It counts as safe only if a rule keeps its Pods in more than one zone. Manifests
-    run on assumed Nodes, with whatever else they refer to and lack. The report lists the assumptions.
+    Each zone is failed in turn, and each workload gets its worst result. It is safe only if a rule keeps its Pods in more
+    than one zone. Then each node is replaced and drained. A workload is safe there only if a budget keeps a Pod ready.
+    Manifests run on assumed Nodes, with whatever else they refer to and lack.
 
     Exit code 1 means that a workload meets a condition of --fail-on:
       outage         it stays down
@@ -220,12 +221,16 @@ zones_details =
       degraded       it is down for any time, or stays short of Pods
       not-simulated  the input cannot tell its result
       unsafe         it can go down, its result is unknown, it never started, its spread is not required,
-                     or it relies on an assumed node pool or Node label
+                     it falls below its budget, or it relies on an assumed node pool or Node label
+      upgrade        it blocks a node upgrade, can go down during one, or its result there is unknown
 
+    All conditions but the last are about zones. Input that may hold a workload and was not read always fails.
     Jobs and DaemonSets count only if they never start, or a DaemonSet runs in only one zone.
     Exit code 2 includes input without a workload.
 
 option_zones = for manifests without Nodes, the number of zones, or their names and sizes (default: 3)
 option_no_assume = give the cluster only its zones and what the manifests contain
-option_patches = simulate a change for each Deployment that is not safe, and print the commands that help
+option_patches = simulate a change for each workload that is not safe, and print the diffs and commands that help
+option_baseline = an earlier --json report; --fail-on then fails only new workloads and new conditions
+option_assumptions = list what the results assume
 option_accept_workload = workloads that --fail-on ignores; a name alone also works, and a final * matches any text

@@ -1,6 +1,7 @@
 zones_own_nodes = 输入中已有 Node，因此不能另行选择可用区。请去掉可用区选项。
-zones_no_zones = 没有 Node 带有标签 topology.kubernetes.io/zone，因此没有可以模拟故障的可用区。如果输入是转储，请连同 Node 一起生成：`kubectl get all,nodes,pvc,pv -A -o json`。
+zones_no_zones = 没有 Node 带有标签 topology.kubernetes.io/zone，因此没有可以模拟故障的可用区。如果输入是转储，请连同 Node 一起生成：`kubectl get all,nodes,pvc,pv,sc,pdb -A -o json`。
 zones_no_workloads = 输入中没有带 Pod 的工作负载。请提供 Deployment 或 StatefulSet 的清单，或包含 Pod 的转储。场景文件请使用 `kubeloupe run`。
+zones_no_baseline = { $name } 不是此命令的报告。请用 `kubeloupe zones FILE --json > baseline.json` 生成基线。
 zones_share = { $share ->
     [only] 唯一的工作负载
     [both] 两个工作负载都
@@ -12,12 +13,22 @@ zones_headline = { $result ->
     [never-started] { $subject }从未启动
     [unknown] 可用区故障时，{ $subject }的结果无法根据输入判断
     [none] 只有 Job 和 DaemonSet
+    [unread] 没有读取到任何工作负载
+    [below-budget] 可用区故障时，{ $subject }可能低于其预算
     [unprotected] { $subject }仅在当前分布下不会中断
     [degraded] 可用区故障时，{ $subject }不会中断，但 Pod 会减少
     [pool] { $subject }仅在其 Node 符合假定时不会中断
    *[safe] 可用区故障时，{ $subject }不会中断
     }
+zones_headline_blocked = { $is_only ->
+    [yes] { $zones }，而且它会阻塞节点升级
+   *[no] { $zones }，{ $count } 个会阻塞节点升级
+    }
 zones_count = { $result ->
+    [below-budget] { $count } 个可能低于其预算。
+    [upgrade-down] 升级期间 { $count } 个会中断。
+    [upgrade-short] 升级之后 { $count } 个缺少 Pod。
+    [upgrade-unprotected] 升级期间 { $count } 个没有预算保护。
     [never-started] { $count } 个从未启动。
     [unknown] { $count } 个无法判断。
     [unprotected] { $count } 个仅在当前分布下不会中断。
@@ -26,13 +37,20 @@ zones_count = { $result ->
     }
 zones_changed = 结果包含你在模拟中所做的修改。
 zones_column_workload = 工作负载
-zones_column_result = 最坏结果
-zones_column_cause = 原因
-zones_column_remedy = 怎么办
-zones_unnamed = 被跳过的输入
+zones_column_zone = 可用区故障
+zones_column_upgrade = 节点升级
+zones_unread = { $count ->
+    [0] 部分输入无法读取，其中可能有工作负载。
+   *[other] { $more ->
+        [0] 有 { $count } 个文件无法读取，其中可能有工作负载：{ $names }
+       *[other] 有 { $count } 个文件无法读取，其中可能有工作负载：{ $names } 及另外 { $more } 个
+        }
+    }
 zones_subject = { $form ->
     [custom] { $kind }（{ $group }）
     [kind] { $kind }
+    [together] { $count } 个 { $kind }，1 个 Service
+    [autoscaled] { $kind }，{ $min } 至 { $max } 个 Pod
     [single] { $kind }，{ $max } 个 Pod
     [equal] { $kind }，各 { $max } 个 Pod
    *[range] { $kind }，各 { $min } 至 { $max } 个 Pod
@@ -49,6 +67,11 @@ zones_result = { $form ->
     [daemon] 在故障的可用区中缺失
     [job] 可能延迟
     [job-fails] 可能失败
+    [below-budget] 降至 { $working }/{ $wanted }
+    [blocked] 阻塞升级
+    [restart] Pod 重启期间中断
+    [restart-all] 所有 Pod 重启期间中断
+    [with-nodes] 随节点一起替换
    *[safe] 不会中断
     }
 zones_risk = { $risk ->
@@ -66,6 +89,7 @@ zones_risk = { $risk ->
     [selector-unmatched] 分布约束的选择算符与自己的 Pod 不匹配。
     [selector-shared] 分布约束把其他工作负载也计算在内。
     [rollout] 约束也会计入旧 Pod，所以上线可能把所有 Pod 放进同一个可用区。
+    [scale-down] 缩容可能让它的所有 Pod 留在同一个可用区。
     [affinity] 必需的亲和性把它的 Pod 与其他 Pod 绑在一起。
     [job] 只有在运行期间发生可用区故障才会受到影响。
     [daemon] Pod 始终留在各自的节点上。
@@ -86,6 +110,10 @@ zones_not_created = Pod 没有被创建，可能是被拒绝了，或者上线�
 zones_partly_started = { $wanted } 个 Pod 中只有 { $ready } 个启动。{ $cause }
 zones_pool = 这里假定所需的 Node 存在于多个可用区。
 zones_label = 这里假定 Node 带有标签 { $key }。
+zones_budget_needs = 其预算需要 { $needed } 个。
+zones_lowest = 最少时，{ $wanted } 个 Pod 中有 { $lowest } 个正常工作。
+zones_webhook = 新的 Pod 需要经过 Webhook { $name }，它在调用失败时会拒绝请求，而且它可能中断。
+zones_assumed_disk = 该磁盘的 StorageClass 未知，因此只是假定它属于一个可用区。
 zones_remedy = { $remedy ->
     [replica] 如果可以同时运行两份，请在另一个可用区增加副本。
     [recreate] 如果可以同时运行两份，请改用滚动更新并增加副本。
@@ -95,7 +123,12 @@ zones_remedy = { $remedy ->
     [max-skew] 请把 maxSkew 降为 1。
     [selector] 请让每条约束只选择其所属工作负载的 Pod。
     [spread] 请要求 Pod 跨可用区分布。
-    [autoscaler] 如果可以同时运行两份，请把自动扩缩器的下限提高到 2，并要求 Pod 跨可用区分布。
+    [autoscaler] 如果可以同时运行两份，请把自动扩缩器的下限提高到 { $enough }，并要求 Pod 跨可用区分布。
+    [minimum] 请把自动扩缩器的下限提高到 { $enough }。
+    [spread-minimum] 请要求 Pod 跨可用区分布，并把自动扩缩器的下限提高到 { $enough }。
+    [below-budget] 请把 Pod 分布到更多可用区，或增加副本。
+    [webhook] 请让 Webhook 自己的 Pod 能承受可用区故障，或把它的 failurePolicy 设为 Ignore。
+    [duplicate] 请每次只检查一个环境，或删除其中一份定义。
     [rollout] 请在约束的 matchLabelKeys 中加入 pod-template-hash。
     [affinity] 请把亲和性改为偏好，并要求 Pod 跨可用区分布。
     [min-domains] 请把 minDomains 降到剩余的可用区数。
@@ -115,7 +148,6 @@ zones_remedy = { $remedy ->
     [operator] 请确认它要求在多个可用区运行 Pod，或打开包含这些 Pod 的转储。
     [operator-pods] 请查阅该 Operator 关于故障转移的文档。
     [skipped] 请改正说明中指出的错误。
-    [unrendered] 请改为打开渲染后的清单。
     [assumed-claim] 请把该申领与这些文件一起打开。
     [missing-claim] 请在转储的类型中加上 pvc 和 pv。
     [no-zone] 请包含该 Node，并为它加上标签 topology.kubernetes.io/zone。
@@ -124,33 +156,85 @@ zones_remedy = { $remedy ->
 zones_own_placement = Pod 的位置是调度器在 { $count } 个可用区中可能选择的分布之一。
 zones_real_placement = Pod 的位置是真实的分布，上线或驱逐都可能改变它。转储中没有探针，因此请加上 Pod 就绪所需的时间。
 zones_zonal_disks = 对于制备器未知的 ReadWriteOnce 卷，这里假定它像云盘一样，留在其第一个 Pod 所在的可用区。
+zones_upgrade_method = 升级时每次为一个节点添加替代节点，腾空该节点，并等待被驱逐的 Pod 得到替换。无法腾空的节点保持封锁状态。
+zones_at_minimum = 自动扩缩的工作负载按其下限判断，且至少有一个 Pod。
 zones_scope = 这些结果只统计正常工作的 Pod，不涉及流量、法定人数或真实集群的余量。
 zones_idle = { $more ->
     [0] 以下对象目前没有 Pod，因此未列出：{ $names }。
    *[other] 以下对象目前没有 Pod，因此未列出：{ $names } 及另外 { $more } 个。
     }
 zones_no_patch = { $reason ->
-    [stateful-set] 不为 StatefulSet 提供补丁。只有程序会复制数据时，增加副本才有用，而且已有的磁盘不能更换可用区。
+    [stateful-set] 不为 StatefulSet 提供增加副本的补丁。只有程序会复制数据时，增加副本才有用，而且已有的磁盘不能更换可用区。
+    [together] 它与其他工作负载共同提供服务，因此不提供补丁。请让它们各自位于不同的可用区。
+    [several-budgets] 保留哪个预算只能由你决定，因此不提供补丁。
     [claim] 它使用了申领或磁盘，因此不提供补丁。两个 Pod 可能损坏同一份数据，而只属于一个可用区的磁盘会把它们留在那里。
     [host-path] 它使用了主机路径，因此不提供补丁。其他节点上的 Pod 会看到不同的文件。
     [recreate] Recreate 策略表明它可能不能同时运行两份，因此不提供补丁。修改模板还会停止它的所有 Pod。
     [operator] Operator 会撤销补丁，因此不提供补丁。请改为修改该 Operator 自己的资源。
     [max-replicas] 它的自动扩缩器只允许一个 Pod，因此不提供补丁。
     [old-version] nodeTaintsPolicy 和 matchLabelKeys 需要 Kubernetes 1.27 或更高版本，因此不提供补丁。
-    [no-improvement] 增加副本或分布约束都不能改善模拟的结果，因此不提供补丁。
-   *[other-kind] 只为 Deployment 提供补丁。
+    [no-improvement] 增加副本、分布约束或预算都不能改善模拟的结果，因此不提供补丁。
+   *[other-kind] 不为这类工作负载提供补丁。
     }
-zones_patch_condition = { $adds_replica ->
-    [yes] 如果 { $name } 可以同时运行两份，请这样修改：
-   *[no] 要保护 { $name }，请这样修改：
+zones_patch_condition = { $form ->
+    [twice] 如果 { $name } 可以同时运行两份，请这样修改：
+    [restart] 如果 { $name } 可以在 Pod 重启期间中断，请这样修改：
+    [enough] 如果 { $count } 个 Pod 对 { $name } 来说已经足够，请这样修改：
+   *[protect] 要保护 { $name }，请这样修改：
     }
-zones_patch_cost = { $changes_template ->
-    [yes] 这项修改会触发上线。某个可用区已满时，严格的分布约束可能让 Pod 一直 Pending。
-   *[no] 新增的 Pod 需要另一个可用区有余量。
+zones_patch_pods = 新增的 { $count } 个 Pod 需要集群有余量。
+zones_patch_rollout = 这项修改会触发上线。某个可用区已满时，严格的分布约束可能让 Pod 一直 Pending。
+zones_patch_slower = 腾空节点时要等待每个替代的 Pod 就绪，因此升级可能更慢。
+zones_patch_outage = 此后每次腾空它所在的节点都会使它中断。
+zones_patch_result = { $column ->
+    [upgrade] 应用补丁后的升级模拟结果：{ $result }。
+   *[zone] 应用补丁后的模拟结果：{ $result }。
     }
-zones_patch_result = 应用补丁后的模拟结果：{ $result }。
-zones_patch_report = { $result }{ $cost }{ $condition }
 zones_message = { $result }。{ $cause }
-zones_row = { $names }：{ $result }
+zones_row = { $title }：{ $result }
+zones_named = { $names }（{ $subject }）
+zones_marked = { $mark ->
+    [accepted] { $name }［已接受］
+    [unchanged] { $name }［未变化］
+   *[failed] { $name }［未通过］
+    }
+zones_assumption_count = 这些结果基于 { $count } 项假定。要列出它们，请加上 `--assumptions`。
+zones_gate_failed = { $more ->
+    [0] { $names } 满足条件 --fail-on { $condition }。要放行已知的结果，请使用 --baseline 或 --accept。
+   *[other] { $names } 及另外 { $more } 个满足条件 --fail-on { $condition }。要放行已知的结果，请使用 --baseline 或 --accept。
+    }
+zones_gate_unread = 有可能包含工作负载的输入未被读取，因此 --fail-on 未通过。请改正说明中指出的错误，或去掉该文件。
+zones_gate_unused = --accept { $value } 没有匹配任何工作负载。
 zones_assumptions = 假定
 zones_notes = 说明
+upgrade_risk = { $risk ->
+    [budget] 其预算会保持 { $kept } 个 Pod 就绪。
+    [strict-budget] 其预算不允许任何驱逐。
+    [several-budgets] 被多个预算选中的 Pod 无法被驱逐。
+    [budget-without-scale] 其预算选中了没有副本数的 Pod（例如 Job 的 Pod），因此不允许任何驱逐。
+    [replacement] 其预算在等待一个无法启动的替代 Pod。
+    [terminating] 有 Pod 一直处于 Terminating。
+    [never-started] 没有就绪的 Pod。
+    [not-replaced] 被驱逐的 Pod 没有得到替换。
+    [only-pod] 只有一个 Pod。
+    [weak-budget] 其预算允许同时驱逐它的所有 Pod。
+    [job] 只有在运行期间腾空节点才会受到影响。
+    [daemon] 腾空节点时不会驱逐它的 Pod。
+   *[no-budget] 没有预算来保持至少一个 Pod 就绪。
+    }
+upgrade_numbers = PodDisruptionBudget { $name } 需要 { $needed } 个就绪的 Pod，目前有 { $ready } 个。
+upgrade_budgets = 相关的预算是 { $names }。
+upgrade_remedy = { $remedy ->
+    [strict-budget] 请把预算的 maxUnavailable 设为 1，或增加副本。
+    [several-budgets] 请让每个 Pod 只被一个预算选中。
+    [budget-without-scale] 请收窄预算的选择算符，或为它设置整数形式的 minAvailable。
+    [terminating] 请找出使该 Pod 无法删除的 Finalizer 或故障节点。
+    [not-replaced] 请确保它的所有 Pod 都能在新节点上启动。
+    [only-pod] 如果可以同时运行两份，请增加副本并添加预算。
+    [autoscaler] 如果可以同时运行两份，请把自动扩缩器的下限提高到 2，并添加预算。
+    [replicate] 如果程序支持复制，请增加副本并添加预算。
+    [plan] 只有可以同时运行两份时才增加副本，否则请为中断做好安排。
+    [weak-budget] 请为它单独设置一个 maxUnavailable: 1 的预算。
+    [webhook] 请为 Webhook 自己的 Pod 添加预算，或把它的 failurePolicy 设为 Ignore。
+   *[no-budget] 请添加一个 maxUnavailable: 1 的 PodDisruptionBudget。
+    }

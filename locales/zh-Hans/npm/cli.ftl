@@ -112,10 +112,7 @@ cli_drain_option = --{ $option } 只适用于腾空。请加上 --drain NODE，�
 cli_missing_manifests = zones 需要清单或转储。
 cli_pipe_manifests = 请指定文件或文件夹，或用 - 表示标准输入，例如：helm template . | kubeloupe zones -
 cli_use_zones = 请给出一个数量，或给出名称及可选的 Node 数，例如 eu-west-1a=6,eu-west-1b=2。
-cli_fail_on_workloads = { $more ->
-    [0] { $names } 满足条件 --fail-on { $condition }。要忽略某个工作负载，请把它的名称传给 --accept。
-   *[other] { $names } 及另外 { $more } 个满足条件 --fail-on { $condition }。要忽略某个工作负载，请把它的名称传给 --accept。
-    }
-cli_accept_unused = --accept { $value } 没有匹配任何工作负载。
+cli_baseline_alone = 没有 --fail-on 时，--baseline 不起作用。
+cli_add_fail_on = 请加上条件，例如 --fail-on unsafe,upgrade。
 progress_simulating = 正在模拟：{ $percent }%
 cli_not_text = { $name } 已压缩，或者既不是 UTF-8 文本，也不是带字节顺序标记的 UTF-16 文本。请另存为未压缩的 UTF-8。

@@ -199,26 +199,31 @@ option_grace_period = 与 --drain 同用：替换每个 Pod 的宽限期
 option_skip_wait = 与 --drain 同用：不等待 deletionTimestamp 早于这一时长的 Pod
 option_timeout = 与 --drain 一起使用时，指 kubectl 何时放弃；对删除没有影响
 option_pod_selector = 与 --drain 同用：只驱逐带有这些标签的 Pod
-zones_summary = 依次模拟每个可用区的故障，说明哪些工作负载可能中断、原因是什么，以及应该修改什么。
+zones_summary = 说明可用区故障和节点升级对每个工作负载的影响、原因，以及应该修改什么。
 zones_details =
     FILE 包含清单或转储，也可以是文件夹、归档，或表示标准输入的 -：
 
       helm template . | kubeloupe zones -
-      kubectl get all,nodes,pvc,pv -A -o json | kubeloupe zones -
+      kubectl get all,nodes,pvc,pv,sc,pdb -A -o json | kubeloupe zones -
 
-    每个工作负载都会得到它的最坏结果。只有当有规则要求它的 Pod 位于多个可用区时，它才算安全。清单在假定的 Node 上运行，
-    它们引用却缺少的其他对象也会被假定存在。报告会列出这些假定。
+    依次模拟每个可用区的故障，每个工作负载都会得到它的最坏结果。只有当有规则要求它的 Pod 位于多个可用区时，它才算安全。
+    然后依次替换并腾空每个节点。只有当预算能保持至少一个 Pod 就绪时，工作负载才算安全。
+    清单在假定的 Node 上运行，它们引用却缺少的其他对象也会被假定存在。
 
     退出码 1 表示有工作负载满足 --fail-on 的某个条件：
       outage         它持续中断
       interruption   它发生过任意时长的中断
       degraded       它发生过任意时长的中断，或一直缺少 Pod
       not-simulated  无法根据输入判断它的结果
-      unsafe         它可能中断、结果未知、从未启动、没有规则要求它跨可用区分布，或依赖假定的节点池或 Node 标签
+      unsafe         它可能中断、结果未知、从未启动、没有规则要求它跨可用区分布、低于其预算，或依赖假定的节点池或 Node 标签
+      upgrade        它阻塞节点升级、可能在升级期间中断，或升级的结果未知
 
+    除最后一个条件外，其余条件都只针对可用区。可能包含工作负载却未被读取的输入总是导致失败。
     Job 和 DaemonSet 只有在从未启动，或 DaemonSet 只在一个可用区运行时才计入。输入中没有工作负载时，退出码为 2。
 
 option_zones = 清单中没有 Node 时，可用区的数量，或它们的名称和大小（默认：3）
 option_no_assume = 集群中只有可用区和清单包含的内容
-option_patches = 为每个不安全的 Deployment 模拟一项修改，并输出有效的命令
+option_patches = 为每个不安全的工作负载模拟一项修改，并输出有效的差异和命令
+option_baseline = 之前的 --json 报告；--fail-on 此时只针对新的工作负载和新满足的条件
+option_assumptions = 列出结果所依据的假定
 option_accept_workload = --fail-on 忽略的工作负载；也可以只写名称，末尾的 * 匹配任意文本

@@ -16,7 +16,7 @@ export interface ZoneOptions extends Version, LongCall {
   readonly zones?: Scenario["zones"];
   /** With `false`, the cluster has only its zones and what the manifests contain. */
   readonly assume?: boolean | undefined;
-  /** Simulates a change for each Deployment that is not safe, and offers those that improve its result. */
+  /** Simulates a change for each workload that is not safe, and offers those that improve its result. */
   readonly patches?: boolean | undefined;
 }
 
@@ -33,6 +33,16 @@ const ZONES: OptionNames<ZoneOptions & TextForm> = {
   onProgress: true,
 };
 
+/**
+ * What a pipeline fails on.
+ * @internal
+ */
+export interface Gate {
+  readonly conditions: string[];
+  readonly accepted: string[];
+  readonly baseline: Source | undefined;
+}
+
 /** The type of the function `zones`. */
 export interface Zones {
   (input: DumpInput, options: ZoneOptions & TextForm): Promise<string>;
@@ -46,11 +56,11 @@ export interface Zones {
 export function withZoneTable<T>(
   host: Host,
   files: { readonly sources: readonly Source[]; readonly passedOver?: readonly PassedOver[] },
-  options: ZoneOptions,
+  options: ZoneOptions & { readonly gate?: Gate },
   read: (handle: ZonesHandle) => T,
 ): Promise<T> {
-  const { zones = null, assume = true, patches = false } = options;
-  return withEngine(host, files.sources.some(isYaml), async (engine) => {
+  const { zones = null, assume = true, patches = false, gate } = options;
+  return withEngine(host, files.sources.concat(gate?.baseline ?? []).some(isYaml), async (engine) => {
     const handle = using(engine, () => {
       const question = asked(engine, options);
       try {
@@ -62,6 +72,10 @@ export function withZoneTable<T>(
       }
     });
     try {
+      using(engine, () => {
+        if (gate) handle.gate(gate.conditions, gate.accepted);
+        if (gate?.baseline) handle.baseline(gate.baseline.name, gate.baseline.bytes);
+      });
       await inSlices(
         () => using(engine, () => handle.advance()),
         options,
@@ -94,6 +108,6 @@ async function zoneTable(
   }
   const { format } = options;
   return withZoneTable(host, { sources }, options, (handle) =>
-    format === "text" || format === "markdown" ? handle.report(format) : JSON.parse(handle.report("json")),
+    format === "text" || format === "markdown" ? handle.report(format, true) : JSON.parse(handle.report("json", true)),
   );
 }

@@ -18,8 +18,6 @@ pub(super) const COUNT_ROW_HEIGHT: f64 = 24.0;
 /// The space above each part below the zones.
 const PART_GAP: f64 = 6.0;
 const STRIP_HEIGHT: f64 = 24.0;
-/// The least height of [`Layout::overview`].
-const OVERVIEW_HEIGHT: f64 = 132.0;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Density {
@@ -105,20 +103,6 @@ impl Layout {
                 || Layout::with_legend(history, viewport, lang, Detail::Small, has_limiter, appearance),
                 |found| found.1,
             )
-    }
-
-    /// A layout without gates and budgets, which is as low as its nodes allow.
-    pub(super) fn overview(history: &NodeHistory, viewport: Viewport, lang: Lang) -> Self {
-        let viewport = Viewport {
-            height: Some(OVERVIEW_HEIGHT),
-            ..viewport
-        };
-        let mut layout = Layout::new(history, viewport, lang, false, &Appearance::default());
-        if layout.budgets.area.height > 0.0 {
-            layout.height = (layout.height - layout.budgets.area.height - PART_GAP).max(OVERVIEW_HEIGHT);
-            layout.budgets = BudgetRows::default();
-        }
-        layout
     }
 
     /// The top left corner of a zone.

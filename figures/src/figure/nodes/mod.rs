@@ -102,21 +102,6 @@ impl<'a> ZonePicture<'a> {
         Self::with_appearance(history, viewport, lang, has_limiter, &appearance)
     }
 
-    /// Only the zones with their nodes and Pods, for a cluster in which nothing has failed yet.
-    pub fn overview(history: &'a NodeHistory, viewport: Viewport, lang: Lang) -> Self {
-        let layout = Layout::overview(history, viewport, lang);
-        ZonePicture {
-            history,
-            layout,
-            lang,
-            pins: &[],
-        }
-    }
-
-    pub fn height(&self) -> f64 {
-        self.layout.height
-    }
-
     fn with_appearance(
         history: &'a NodeHistory,
         viewport: Viewport,

@@ -1,6 +1,5 @@
 import { host } from "../engines.js";
 import type { PassedOver } from "../input.js";
-import type { ZoneReport } from "../types.js";
 import { withZoneTable, type ZoneOptions } from "../zones.js";
 import { type Arguments, invalidChoice, type Options } from "./arguments.js";
 import type { Command } from "./command.js";
@@ -8,17 +7,14 @@ import { Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
 import { OUTPUT_OPTIONS, outputFormat, printReport } from "./output.js";
 import { followed } from "./progress.js";
-import { findFiles, readFile, type Source } from "./sources.js";
+import { findFiles, readFile, readSource, type Source } from "./sources.js";
 import type { Terminal } from "./terminal.js";
 import { VERSION_OPTIONS, versionWords } from "./version.js";
 
 /** The values of `--fail-on`. */
-const CONDITIONS = ["outage", "interruption", "degraded", "not-simulated", "unsafe"];
+const CONDITIONS = ["outage", "interruption", "degraded", "not-simulated", "unsafe", "upgrade"];
 
 const DEFAULT_ZONE_SIZE = 4;
-
-/** A message names at most this many workloads. */
-const MAX_NAMED = 20;
 
 /** Where `zones` gets its objects: from files or from a live cluster. */
 export interface ZoneSource {
@@ -58,7 +54,9 @@ export const zones = (source: ZoneSource): Command => ({
   options: {
     patches: { help: tr("option_patches") },
     "fail-on": { value: "CONDITION,…", help: tr("option_fail_on") },
+    baseline: { value: "FILE", help: tr("option_baseline") },
     accept: { value: "KIND/NAMESPACE/NAME,…", help: tr("option_accept_workload") },
+    assumptions: { help: tr("option_assumptions") },
     ...VERSION_OPTIONS,
     ...OUTPUT_OPTIONS,
     ...source.options,
@@ -68,6 +66,10 @@ export const zones = (source: ZoneSource): Command => ({
     const unknown = conditions.find((condition) => !CONDITIONS.includes(condition));
     if (unknown !== undefined) {
       throw invalidChoice("--fail-on", unknown, CONDITIONS);
+    }
+    const baseline = given.value("baseline");
+    if (baseline !== undefined && conditions.length === 0) {
+      throw new Failure(tr("cli_baseline_alone"), tr("cli_add_fail_on"));
     }
     const format = outputFormat(given);
     const { kubernetes, switches, gates } = versionWords(given);
@@ -79,34 +81,25 @@ export const zones = (source: ZoneSource): Command => ({
       zones: given.has("zones") ? parseZones(given.items("zones")) : undefined,
       assume: !given.has("no-assume"),
       patches: given.has("patches"),
+      gate: {
+        conditions,
+        accepted: given.items("accept"),
+        baseline: baseline === undefined ? undefined : await readSource(baseline),
+      },
     };
     const files = await source.open(given, terminal);
-    const [printed, json] = await followed(terminal, (call) =>
-      withZoneTable(
-        host,
-        files,
-        { ...options, ...call },
-        (handle) => [handle.report(format), handle.report("json")] as const,
-      ),
+    const { printed, warnings, failures } = await followed(terminal, (call) =>
+      withZoneTable(host, files, { ...options, ...call }, (handle) => ({
+        printed: handle.report(format, given.has("assumptions")),
+        warnings: handle.warnings(),
+        failures: handle.failures(),
+      })),
     );
-
-    const { workloads }: ZoneReport = JSON.parse(json);
-    const accepted = given.items("accept");
-    const unused = accepted.filter((pattern) => !workloads.some(({ ref }) => matches(pattern, ref)));
-    const open = workloads.filter(({ ref }) => !accepted.some((pattern) => matches(pattern, ref)));
-    const failures = conditions.flatMap((condition) => {
-      const names = open
-        .filter((workload) => workload.conditions.some((met) => met === condition))
-        .map(({ ref }) => pathOf(ref));
-      const named = { names: names.slice(0, MAX_NAMED).join(", "), more: Math.max(names.length - MAX_NAMED, 0) };
-      return names.length === 0 ? [] : [tr("cli_fail_on_workloads", { condition, ...named })];
-    });
-    const remarks = [...unused.map((value) => tr("cli_accept_unused", { value })), ...failures];
     printReport(
       terminal,
       format,
       printed.trimEnd(),
-      remarks.map((remark) => `kubeloupe: ${remark}`),
+      [...warnings, ...failures].map((remark) => `kubeloupe: ${remark}`),
     );
     return failures.length > 0 ? 1 : 0;
   },
@@ -126,18 +119,4 @@ function parseZones(items: readonly string[]): ZoneOptions["zones"] {
       return [name, Number(size ?? DEFAULT_ZONE_SIZE)];
     }),
   );
-}
-
-/** A reference as `--accept` takes it. Input that could not be read has the same name as in a forecast. */
-function pathOf(reference: string): string {
-  return reference === "" ? "incomplete-input" : reference.replace(/^\S+ /, (kind) => `${kind.trim().toLowerCase()}/`);
-}
-
-/** A pattern can leave out the namespace, or both it and the kind. A final `*` matches any text. */
-function matches(pattern: string, reference: string): boolean {
-  const parts = pathOf(reference).toLowerCase().split("/");
-  const wanted = pathOf(pattern || " ").toLowerCase();
-  return [parts, [parts[0], parts.at(-1)], [parts.at(-1)]]
-    .map((form) => form.join("/"))
-    .some((form) => (wanted.endsWith("*") ? form.startsWith(wanted.slice(0, -1)) : form === wanted));
 }

@@ -142,7 +142,7 @@ fn use_nodes_state(hidden: bool, open: &OpenDocument) -> StateProps {
     StateProps { state }
 }
 
-/// Computes the table of zones, and then the change for its selected row.
+/// Computes the table of zones, and then the change for its selected cell.
 #[hook]
 fn use_table_jobs(state: &Store<NodesState>) {
     let store = state.clone();
@@ -155,11 +155,11 @@ fn use_table_jobs(state: &Store<NodesState>) {
     });
     let store = state.clone();
     use_job(state.offer_request(), async move |request, mut job| {
-        let (table, index) = request.filter(|_| store.offer().is_none())?;
-        let recalled = job.run(store.recall_patch()).await?;
-        store.update(|state| state.set_recalled_patch(recalled));
-        let offer = job.run(table.offer(index, &mut WorkBudget::default())).await?;
-        store.update(|state| state.set_offer((table, index), offer));
+        let (table, index, column) = request.filter(|_| store.offer().is_none())?;
+        let offer = job
+            .run(table.offer(index, column, &mut WorkBudget::default()))
+            .await?;
+        store.update(|state| state.set_offer((table, index, column), offer));
         Some(())
     });
 }

@@ -48,8 +48,6 @@ struct Shown {
     viewport: Viewport,
     lang: Lang,
     has_limiter: bool,
-    /// Whether it is only an overview above the table of zones.
-    has_table: bool,
 }
 
 /// The stage with the menus of its nodes, zones and workloads, and the dock.
@@ -75,7 +73,6 @@ pub fn Picture(props: &Props) -> Html {
         viewport,
         lang,
         has_limiter,
-        has_table,
     });
     // The picture stays while an edited cluster is loaded.
     let shown = shown.or_else(|| {
@@ -87,7 +84,7 @@ pub fn Picture(props: &Props) -> Html {
         let previous = previous.replace(shown.clone());
         Some(clip(state, shown.as_ref()?, previous))
     });
-    let (clip, height) = Option::clone(&drawn).unzip();
+    let clip = Option::clone(&drawn);
 
     // A menu belongs to the cluster in which it was opened.
     let menu = use_state_eq(|| None::<(u32, String, Rect)>);
@@ -186,14 +183,14 @@ pub fn Picture(props: &Props) -> Html {
         .and_then(|workload| state.lanes(lang).find(|lane| lane.0 == *workload))
     {
         Some((_, lane)) => Vec::from_iter([lane.control].into_iter().chain(lane.pod_controls)),
-        None if let Some(((_, row), report)) = state.selected_row().zip(report.as_ref()) => {
-            report.history.pod_controls(&row.object)
+        None if let Some((workload, report)) = state.table.selected.as_ref().zip(report.as_ref()) => {
+            report.history.pod_controls(workload)
         }
         None => Vec::from_iter(open.clone().map(|menu| menu.1).or_else(|| control_of_line(state))),
     };
     let (store, on_tab) = (state.clone(), props.on_tab.clone());
-    let on_select_row = Callback::from(move |workload| {
-        store.update(|state| state.table.selected = Some(workload));
+    let on_select_row = Callback::from(move |(workload, column)| {
+        store.update(|state| (state.table.selected, state.table.column) = (Some(workload), column));
         on_tab.emit(PanelTab::Object);
     });
     let is_playing = use_playing(Lens::Nodes);
@@ -210,7 +207,7 @@ pub fn Picture(props: &Props) -> Html {
     html! {
         <>
         <FramingNote text={hidden_parts.unwrap_or_default()} />
-        <div class={classes!("picture-and-table", has_table.then_some("has-table"))} ~style={height.filter(|_| has_table).map(|height| format!("--picture-height:{height}px")).unwrap_or_default()}>
+        <div class={classes!("picture-and-table", has_table.then_some("has-table"))}>
         <Stage
             clip={clip.clone()}
             label={tr!(lang, nodes_picture)}
@@ -320,13 +317,10 @@ fn menu_subject(state: &NodesState, control: &str, lang: Lang) -> (Option<ZoneCo
     (pod.as_ref().and_then(|pod| pod.node).map(ZoneControl::Node), pod)
 }
 
-/// A step forward is animated. Any other change blends to the new drawing. Also returns the picture's height.
-fn clip(state: &NodesState, shown: &Shown, previous: Option<Shown>) -> (Rc<Clip>, f64) {
+/// A step forward is animated. Any other change blends to the new drawing.
+fn clip(state: &NodesState, shown: &Shown, previous: Option<Shown>) -> Rc<Clip> {
     let (history, time) = (&shown.report.history, shown.time);
-    let picture = match shown.has_table {
-        true => ZonePicture::overview(history, shown.viewport, shown.lang),
-        false => ZonePicture::with_limiter(history, shown.viewport, shown.lang, shown.has_limiter),
-    };
+    let picture = ZonePicture::with_limiter(history, shown.viewport, shown.lang, shown.has_limiter);
     let clip = match previous.filter(|previous| previous.viewport == shown.viewport) {
         None => Clip::from_drawing(picture.draw(time)),
         Some(previous) if previous.time < time && state.stepped_from == Some(previous.time) => {
@@ -346,5 +340,5 @@ fn clip(state: &NodesState, shown: &Shown, previous: Option<Shown>) -> (Rc<Clip>
             clip
         }
     };
-    (Rc::new(clip), picture.height())
+    Rc::new(clip)
 }

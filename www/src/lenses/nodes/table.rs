@@ -1,25 +1,21 @@
-//! The table of zones, below the picture.
+//! The table of zones, which stands in place of the picture.
 
 use super::StateProps;
 use super::state::Table;
 use crate::components::CopyButton;
 use crate::ui::{focus, reveal, use_lang};
-use kubeloupe_engine::zone_table::{Group, Tone, ZoneTable};
+use kubeloupe_engine::zone_table::{Column, Group, ReportOptions, Tone};
 use kubeloupe_formats::wire::reference::ObjectRef;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// A row names this many workloads, until the user asks for all.
 const MAX_NAMES: usize = 12;
-/// Names with more characters than this get the whole width of the table.
-const MAX_COLUMN_LENGTH: usize = 40;
-/// The line of assumptions can cover this many pixels of the rows.
-const FOOTER_HEIGHT: f64 = 32.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub nodes: StateProps,
-    pub on_select: Callback<ObjectRef>,
+    pub on_select: Callback<(ObjectRef, Column)>,
 }
 
 #[component]
@@ -30,7 +26,7 @@ pub fn ZoneTableView(props: &Props) -> Html {
         Some((
             table.headline(*lang),
             table.groups(*lang),
-            table.assumptions(*lang),
+            table.own_assumptions(*lang),
         ))
     });
     // A change moves the selected row, and the panel of a narrow window can cover it.
@@ -39,7 +35,7 @@ pub fn ZoneTableView(props: &Props) -> Html {
     use_effect_with(
         (state.shown_table().cloned(), state.table.selected.clone()),
         move |_| {
-            reveal(&scrolled, "tr.selected", FOOTER_HEIGHT);
+            reveal(&scrolled, "tr.selected", 0.0);
         },
     );
     let is_busy = state.current_table().is_none();
@@ -54,7 +50,14 @@ pub fn ZoneTableView(props: &Props) -> Html {
     else {
         return html! { <section class="zone-table" aria-busy="true">{progress}</section> };
     };
-    let (copied, [workload, result, cause, _]) = (table.clone(), ZoneTable::column_titles(lang));
+    let copied = table.clone();
+    let copy = move |()| {
+        let options = ReportOptions {
+            lists_assumptions: true,
+            ..ReportOptions::default()
+        };
+        copied.markdown(&options, lang)
+    };
     html! {
         <section ref={section} class="zone-table" aria-busy={is_busy.to_string()} aria-label={tr!(lang, table_label)}>
             {progress}
@@ -62,14 +65,15 @@ pub fn ZoneTableView(props: &Props) -> Html {
                 <div aria-live="polite">
                     <h2>{headline}</h2>
                     if !others.is_empty() { <p>{others}</p> }
+                    if let Some(unread) = table.describe_unread(lang) { <p class="unread">{unread}</p> }
                 </div>
-                <CopyButton label={tr!(lang, table_copy)} text={move |()| copied.markdown(&[], lang)} />
+                <CopyButton label={tr!(lang, table_copy)} text={copy} />
             </header>
             // The roles stay when a narrow window lays the cells out as blocks.
             <table role="table" aria-label={headline.clone()}>
-                <thead role="rowgroup" class="unseen">
+                <thead role="rowgroup">
                     <tr role="row">
-                        for title in [workload, result, cause, tr!(lang, table_watch)] {
+                        for title in [tr!(lang, table_workload), Column::Zone.title(lang), Column::Upgrade.title(lang)] {
                             <th role="columnheader" scope="col">{title}</th>
                         }
                     </tr>
@@ -93,7 +97,7 @@ struct RowProps {
     nodes: StateProps,
     table: Table,
     group: Group,
-    on_select: Callback<ObjectRef>,
+    on_select: Callback<(ObjectRef, Column)>,
 }
 
 #[component]
@@ -110,52 +114,64 @@ fn GroupRow(
     let selected = state.selected_row().map(|row| row.0);
     let own = group.rows.iter().find(|row| Some(row.0) == selected);
     let (index, name) = own.unwrap_or(&group.rows[0]).clone();
-    let select = |index: usize| {
+    let select = |index: usize, column: Column| {
         let workload = table.rows[index].object.clone();
         on_select.reform(move |event: MouseEvent| {
             event.stop_propagation();
-            workload.clone()
+            (workload.clone(), column)
         })
     };
-    let store = state.clone();
-    let on_watch = move |event: MouseEvent| {
-        event.stop_propagation();
-        // This button is about to disappear, so the focus goes to the way back.
-        let workspace = event
-            .target_dyn_into::<Element>()
-            .and_then(|button| button.closest(".workspace").ok()?);
-        workspace
-            .and_then(|workspace| workspace.query_selector(".table-toggle").ok()?)
-            .inspect(focus);
-        store.update(|state| state.watch(index));
-    };
+    let cells = Column::ALL.into_iter().zip(&group.cells).map(|(column, cell)| {
+        let store = state.clone();
+        let on_watch = move |event: MouseEvent| {
+            event.stop_propagation();
+            // This button is about to disappear, so the focus goes to the way back.
+            let workspace = event
+                .target_dyn_into::<Element>()
+                .and_then(|button| button.closest(".workspace").ok()?);
+            workspace
+                .and_then(|workspace| workspace.query_selector(".table-toggle").ok()?)
+                .inspect(focus);
+            store.update(|state| state.watch(index, column));
+        };
+        let (row, is_selected) = (&table.rows[index], own.is_some() && state.table.column == column);
+        let label = match row.zone().filter(|_| column == Column::Zone) {
+            Some(zone) => tr!(lang, table_watch_label, name = &name, zone = zone),
+            None => tr!(lang, table_watch_upgrade_label, name = &name),
+        };
+        html! {
+            <td role="cell" class={classes!(is_selected.then_some("selected"))} data-title={column.title(lang)} onclick={select(index, column)}>
+                <button type="button" class="answer" aria-pressed={is_selected.to_string()}>
+                    {result_line(cell.tone, &cell.result)}
+                    <span class="zone-cause">{&cell.reason}</span>
+                </button>
+                if row.can_be_watched(column) {
+                    <button type="button" class="ghost watch" disabled={state.current_table().is_none()} onclick={on_watch} aria-label={label}>{tr!(lang, table_watch)}</button>
+                }
+            </td>
+        }
+    });
     let shown_count = if *is_expanded || group.rows.len() <= MAX_NAMES + 1 {
         group.rows.len()
     } else {
         MAX_NAMES
     };
-    let has_long_names = group.rows.iter().map(|row| row.1.len() + 2).sum::<usize>() > MAX_COLUMN_LENGTH;
+    // A name selects the worse of its cells.
+    let select_name = |index: usize| select(index, table.rows[index].worse_column());
     let (more, expand) = (group.rows.len() - shown_count, is_expanded.setter());
     html! {
-        <tr role="row" class={classes!(own.is_some().then_some("selected"), has_long_names.then_some("long-names"))} onclick={select(index)}>
+        <tr role="row" class={classes!(own.is_some().then_some("selected"))} onclick={select_name(index)}>
             <th role="rowheader" scope="row">
                 for (place, (index, name)) in group.rows.iter().take(shown_count).enumerate() {
                     <span class="name">
-                        <button type="button" aria-pressed={(Some(*index) == selected).to_string()} onclick={select(*index)}
+                        <button type="button" aria-pressed={(Some(*index) == selected).to_string()} onclick={select_name(*index)}
                             data-separator={(place + 1 < group.rows.len()).then(|| lang.comma().trim_end())}>{name}</button>
                     </span>{" "}
                 }
                 if more > 0 { <button type="button" class="link" onclick={move |_| expand.set(true)}>{tr!(lang, app_more, count = more)}</button> }
                 <small>{&group.subject}</small>
             </th>
-            <td role="cell" class="result">{result_line(group.tone, &group.result)}</td>
-            <td role="cell" class="zone-cause">{&group.cause}{" "}if !group.remedy.is_empty() { <span class="zone-remedy">{&group.remedy}</span> }</td>
-            <td role="cell" class="watch">
-                if let Some(zone) = table.rows[index].zone() {
-                    <button type="button" class="ghost" disabled={state.current_table().is_none()} onclick={on_watch}
-                        aria-label={tr!(lang, table_watch_label, name = name, zone = zone)}>{tr!(lang, table_watch)}</button>
-                }
-            </td>
+            {for cells}
         </tr>
     }
 }

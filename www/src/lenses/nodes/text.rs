@@ -1,6 +1,9 @@
 //! Chooses the messages for faults and outcomes.
 
-use super::state::{FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState, ScriptedAction};
+use super::state::{
+    FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState, ScriptedAction, Suggestion,
+};
+use kubeloupe_engine::zone_table::Column;
 use kubeloupe_formats::text::internal::{describe_command, describe_request};
 
 use kubeloupe_core::object::Time;
@@ -96,10 +99,15 @@ pub fn scripted(lang: Lang, loaded: &LoadedScenario, action: ScriptedAction) -> 
 
 /// The caption of the shown time.
 pub fn caption(lang: Lang, state: &NodesState, report: &NodeReport) -> String {
-    if let Some((row, zone)) = state.suggested_row().and_then(|row| Some((row, row.zone()?))) {
-        return tr!(lang, table_suggestion, zone = zone, name = &row.object.name);
+    if let Some((_, row, column)) = state.suggested_cell() {
+        return match row.zone().filter(|_| column == Column::Zone) {
+            Some(zone) => tr!(lang, table_suggestion, zone = zone, name = &row.object.name),
+            None => tr!(lang, table_upgrade_suggestion, name = &row.object.name),
+        };
     }
-    if let Some((loaded, suggestion)) = state.loaded.as_ref().zip(state.suggestion()) {
+    if let Some((loaded, Suggestion::Fail { zone, starts_over })) =
+        state.loaded.as_ref().zip(state.suggestion())
+    {
         let (time, roster) = (state.cursor(), &loaded.roster);
         let first = match report.steps_at(time).is_empty() {
             true => node_size(lang, loaded).unwrap_or_default(),
@@ -109,8 +117,8 @@ pub fn caption(lang: Lang, state: &NodesState, report: &NodeReport) -> String {
             lang,
             nodes_suggestion,
             first = first,
-            zone = roster.zones[suggestion.zone].name(lang),
-            pods = match (suggestion.starts_over, roster.pod_count) {
+            zone = roster.zones[zone].name(lang),
+            pods = match (starts_over, roster.pod_count) {
                 (true, _) => "removed",
                 (false, 0) => "none",
                 (false, _) => "some",

@@ -267,7 +267,7 @@ impl NodesState {
     }
 
     /// Adds actions after the steps that are shown, and leaves time for their effects.
-    fn act_with(&mut self, change: impl FnOnce(&mut Editor<Setup>, RunMoment)) {
+    pub(super) fn act_with(&mut self, change: impl FnOnce(&mut Editor<Setup>, RunMoment)) {
         let cursor = self.cursor();
         self.seek(cursor);
         self.change(|editor| {

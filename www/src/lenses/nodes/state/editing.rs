@@ -2,9 +2,12 @@
 
 use super::NodesState;
 use crate::state::{EditableStart, WrittenWorkload, ZONES, zone_name};
+use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::ChangeName;
+use kubeloupe_engine::zone_table::merge_request;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire::reference::ObjectRef;
+use serde_json::json;
 
 /// The number of nodes in a new zone of a generated cluster.
 const PLANNED_ZONE_SIZE: u32 = 6;
@@ -98,11 +101,40 @@ impl NodesState {
             .scenario
             .as_ref()
             .filter(|_| self.is_editable())?;
-        self.editable_start()?.workload(workload, started)
+        let mut written = self.editable_start()?.workload(workload, started)?;
+        written.replicas = self
+            .last_scaling(workload)
+            .map(|(_, replicas)| replicas)
+            .or(written.replicas);
+        Some(written)
     }
 
+    /// The time of the user's last action that sets the replicas of a workload, and their number.
+    fn last_scaling(&self, workload: &ObjectRef) -> Option<(Time, u32)> {
+        self.document().actions.iter().rev().find_map(|action| {
+            let replicas = action.requests().iter().rev().find_map(|request| {
+                let target = request.get("scale").unwrap_or(&request["patch"]);
+                let is_own = target["kind"] == *workload.kind
+                    && target["namespace"] == *workload.namespace
+                    && target["name"] == *workload.name;
+                let mut specs = [target, &target["spec"], &target["body"]["spec"]].into_iter();
+                specs
+                    .find_map(|spec| spec["replicas"].as_u64())
+                    .filter(|_| is_own)
+            });
+            Some((action.time(), replicas?.try_into().ok()?))
+        })
+    }
+
+    /// Adds an action, if an earlier one would override an edit of the start.
     pub fn set_replicas(&mut self, workload: &ObjectRef, replicas: u32) {
-        if let Some(started) = self.open.cluster.scenario.clone() {
+        if let Some((time, _)) = self.last_scaling(workload) {
+            self.go_to(time.max(self.cursor()));
+            self.add_requests(vec![merge_request(
+                workload,
+                &json!({ "spec": { "replicas": replicas } }),
+            )]);
+        } else if let Some(started) = self.open.cluster.scenario.clone() {
             self.edit_start(ChangeName::Edit(workload.to_string()), |start| {
                 start.set_replicas(workload, replicas, &started)
             });

@@ -23,4 +23,5 @@ pub use loaded::{LoadedScenario, check_size};
 pub use scripted::ScriptedAction;
 pub use simulate::{Checkpoint, Report, RunRequest, ShownRun, simulate};
 pub use store::{NodesState, SIDES};
+pub use suggestion::Suggestion;
 pub use table::{Table, TableState};

@@ -4,13 +4,18 @@ use super::{FaultKind, FaultTarget, NodesState};
 use crate::state::Start;
 use kubeloupe_core::object::{Facts, Time};
 use kubeloupe_engine::document::UserAction;
+use kubeloupe_engine::zone_table::Column;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Suggestion {
-    /// The worst zone of the table's suggested row, or else the first zone with a Pod.
-    pub zone: usize,
-    /// Whether the user's only action is taken back first, because it has left no Pod to lose.
-    pub starts_over: bool,
+pub enum Suggestion {
+    /// The run of the table's row with this index.
+    Watch(usize, Column),
+    /// The failure of the first zone with a Pod.
+    Fail {
+        zone: usize,
+        /// Whether the user's only action is taken back first, because it has left no Pod to lose.
+        starts_over: bool,
+    },
 }
 
 impl NodesState {
@@ -19,11 +24,8 @@ impl NodesState {
     pub fn suggestion(&self) -> Option<Suggestion> {
         let (document, report) = (self.document(), self.current_report(self.options().side)?);
         let (history, time) = (&report.history, self.cursor());
-        if let Some(zone) = self.suggested_row().and_then(|row| self.worst_zone(row)) {
-            return Some(Suggestion {
-                zone,
-                starts_over: false,
-            });
+        if let Some((index, _, column)) = self.suggested_cell() {
+            return Some(Suggestion::Watch(index, column));
         }
         let mut requests = document.actions.iter().flat_map(UserAction::requests);
         let is_idle = matches!(*document.scenario.start, Start::Applied(..))
@@ -57,19 +59,20 @@ impl NodesState {
         let initial = initial
             .min()
             .filter(|_| current.is_none() && document.actions.len() == 1);
-        Some(Suggestion {
+        Some(Suggestion::Fail {
             zone: current.or(initial).unwrap_or(0),
             starts_over: initial.is_some(),
         })
     }
 
-    pub(super) fn follow_suggestion(&mut self, Suggestion { zone, starts_over }: Suggestion) {
+    pub(super) fn follow_suggestion(&mut self, suggestion: Suggestion) {
+        let (zone, starts_over) = match suggestion {
+            Suggestion::Watch(index, column) => return self.watch(index, column),
+            Suggestion::Fail { zone, starts_over } => (zone, starts_over),
+        };
         if starts_over {
             self.change(|editor| editor.start_over());
             self.seek(Time::START);
-        }
-        if let Some(time) = self.current_table().map(|table| table.time()) {
-            self.go_to(time.max(self.cursor()));
         }
         self.inject(FaultKind::Down, FaultTarget::Zone(zone));
     }

@@ -1,19 +1,21 @@
 //! When the lens shows the table of zones, and what the user does with it.
 
-use super::{FaultKind, FaultTarget, LoadedScenario, NodesState};
+use super::{FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState};
 use crate::lenses::automatic_actions;
 use crate::state::NodeSettings;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_engine::document::{ChangeName, UserAction};
 use kubeloupe_engine::zone_table::{
-    NoPatch, Patch, Row, TableError, ZoneTable, is_disruption, remove_disruptions,
+    Column, NoPatch, Patch, Row, TableError, ZoneTable, is_disruption, remove_disruptions,
 };
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire::reference::ObjectRef;
 use std::rc::Rc;
 
+/// A table, the index of a row, and a column.
+type OfferRequest = (Table, usize, Column);
 type Offer = Result<Rc<Patch>, NoPatch>;
 
 #[derive(Clone, Default)]
@@ -23,12 +25,11 @@ pub struct TableState {
     /// The completed part of that work, from 0 to 1.
     pub progress: f64,
     pub selected: Option<ObjectRef>,
-    /// The change for one row of one table.
-    offer: Option<((Table, usize), Offer)>,
-    /// The changes that the user has tried, with their workloads.
-    tried: Vec<(ObjectRef, Rc<Patch>)>,
-    /// Whether the user has gone back to a table that is not computed yet.
-    is_returning: bool,
+    /// The column of the selected row's cell.
+    pub column: Column,
+    offer: Option<(OfferRequest, Offer)>,
+    /// Whether the shown time is to follow the table that is being computed.
+    awaits_time: bool,
 }
 
 /// A table that is compared by identity.
@@ -110,13 +111,13 @@ impl NodesState {
         // The picture shows the placement that the table is about.
         let time = result.as_ref().ok().map(|table| table.time());
         self.table.result = Some((request, result));
-        let is_returning = std::mem::take(&mut self.table.is_returning);
-        if let Some(time) = time.filter(|_| is_returning || self.tried_patch().is_some()) {
+        let awaits_time = std::mem::take(&mut self.table.awaits_time);
+        if let Some(time) = time.filter(|_| awaits_time) {
             self.go_to(time);
         }
     }
 
-    /// Whether the table, or its progress, stands below the picture.
+    /// Whether the table, or its progress, stands in place of the picture.
     pub fn shows_table(&self) -> bool {
         self.awaits_table() && !matches!(self.table.result, Some((_, Err(_))))
     }
@@ -162,7 +163,7 @@ impl NodesState {
             editor.edit_all_versions(|setup| setup.settings.nodes.table = is_shown);
         });
         if takes_back {
-            self.table.is_returning = self.current_table().is_none();
+            self.table.awaits_time = self.current_table().is_none();
             let last_action = self.document().actions.last().map(UserAction::time);
             self.jump_to(
                 self.current_table()
@@ -183,33 +184,38 @@ impl NodesState {
             .find(|row| row.1.object == *selected)
     }
 
-    /// The index of a row's worst zone in the roster.
-    pub fn worst_zone(&self, row: &Row) -> Option<usize> {
-        let zones = self.loaded.as_ref()?.initial_zones();
-        Some(
-            zones
-                .iter()
-                .find(|zone| Some(zone.name.as_str()) == row.zone())?
-                .index,
-        )
+    /// The row and the column that Next plays: the selected ones, or else the worst that can be watched.
+    pub fn suggested_cell(&self) -> Option<(usize, &Row, Column)> {
+        let selected = self
+            .selected_row()
+            .map(|(index, row)| (index, row, self.table.column));
+        let rows = self.current_table()?.rows.iter().enumerate();
+        let worst = rows.map(|(index, row)| (index, row, row.worse_column()));
+        let mut cells = selected.into_iter().chain(worst);
+        cells.find(|(_, row, column)| row.can_be_watched(*column))
     }
 
-    /// The row whose zone Next fails: the selected one, or else the first that has a zone.
-    pub fn suggested_row(&self) -> Option<&Row> {
-        let rows = self.selected_row().map(|row| row.1).into_iter();
-        rows.chain(&self.current_table()?.rows)
-            .find(|row| row.zone().is_some())
-    }
-
-    /// Fails the worst zone of the row with this index, as it failed for the table.
-    pub fn watch(&mut self, index: usize) {
-        let Some(table) = self.current_table().cloned() else {
+    /// Repeats the table's run for one cell: the failure of the row's worst zone, or the upgrade.
+    pub fn watch(&mut self, index: usize, column: Column) {
+        let (Some(table), Some(loaded)) = (self.current_table().cloned(), self.loaded.clone()) else {
             return;
         };
-        if let Some(zone) = self.worst_zone(&table.rows[index]) {
-            self.go_to(table.time());
-            self.inject(FaultKind::Down, FaultTarget::Zone(zone));
+        let row = &table.rows[index];
+        (self.table.selected, self.table.column) = (Some(row.object.clone()), column);
+        self.go_to(table.time());
+        let mut actions = table.scaling.clone();
+        if column == Column::Upgrade {
+            actions.extend(table.upgrade.iter().cloned());
+        } else if let Some(zone) =
+            (loaded.initial_zones().iter()).find(|zone| Some(&*zone.name) == row.zone())
+        {
+            let (at, kind, target) = (table.time(), FaultKind::Down, FaultTarget::Zone(zone.index));
+            actions.push(UserAction::after(
+                at,
+                FaultPlan { at, kind, target }.operation(&loaded),
+            ));
         }
+        self.act_with(|editor, _| editor.act_in_turn(&actions));
     }
 
     pub(super) fn go_to(&mut self, time: Time) {
@@ -217,72 +223,35 @@ impl NodesState {
         self.seek(time);
     }
 
-    /// The table and the row whose change is to be simulated.
-    pub fn offer_request(&self) -> Option<(Table, usize)> {
-        Some((self.current_table()?.clone(), self.selected_row()?.0))
+    /// The cell whose change is to be simulated.
+    pub fn offer_request(&self) -> Option<OfferRequest> {
+        Some((
+            self.current_table()?.clone(),
+            self.selected_row()?.0,
+            self.table.column,
+        ))
     }
 
-    pub fn set_offer(&mut self, request: (Table, usize), offer: Result<Patch, NoPatch>) {
+    pub fn set_offer(&mut self, request: OfferRequest, offer: Result<Patch, NoPatch>) {
         self.table.offer = Some((request, offer.map(Rc::new)));
     }
 
-    /// The change for the selected row, once it has been simulated.
+    /// The change for the selected cell, once it has been simulated.
     pub fn offer(&self) -> Option<&Offer> {
         let (request, offer) = self.table.offer.as_ref()?;
         (Some(request) == self.offer_request().as_ref()).then_some(offer)
     }
 
-    /// Applies the offered change, as one action that can be undone.
+    /// Applies the offered change, as its commands would at the prompt.
     pub fn try_patch(&mut self) {
-        if let (Some(Ok(patch)), Some((table, index))) = (self.offer().cloned(), self.offer_request()) {
-            self.go_to(table.time());
+        if let (Some(Ok(patch)), Some(time)) = (
+            self.offer().cloned(),
+            self.current_table().map(|table| table.time()),
+        ) {
+            self.go_to(time);
+            self.store.log_gesture(Some(patch.commands.join("\n")));
             self.add_requests(patch.requests.clone());
-            self.table.tried.push((table.rows[index].object.clone(), patch));
-        }
-    }
-
-    /// The change that the user has tried on the selected workload, with the index of its action.
-    fn tried_action(&self) -> Option<(usize, &Rc<Patch>)> {
-        let (actions, selected) = (&self.document().actions, self.table.selected.as_ref()?);
-        let mut patches = self.table.tried.iter().rev().filter(|tried| tried.0 == *selected);
-        patches.find_map(|(_, patch)| {
-            Some((
-                actions
-                    .iter()
-                    .rposition(|action| action.requests() == patch.requests)?,
-                patch,
-            ))
-        })
-    }
-
-    /// A link or a reload keeps a tried patch only as an action. This offers the selected workload's patch again, in the
-    /// cluster before that action, and returns it if it is the same.
-    pub async fn recall_patch(&self) -> Option<(ObjectRef, Patch)> {
-        let (_, row) = self.selected_row().filter(|_| self.tried_patch().is_none())?;
-        let mut earlier = self.table_request()?;
-        let is_patch = |action: &UserAction| row.can_be_patched_by(action.requests());
-        let later = earlier
-            .actions
-            .split_off(earlier.actions.iter().rposition(is_patch)?);
-        let table = earlier.compute(&|_| ()).await.ok()?;
-        let index = table.rows.iter().position(|other| other.object == row.object)?;
-        let patch = table.offer(index, &mut WorkBudget::default()).await.ok()?;
-        (patch.requests == later[0].requests()).then(|| (row.object.clone(), patch))
-    }
-
-    /// Takes the result of [`NodesState::recall_patch`].
-    pub fn set_recalled_patch(&mut self, recalled: Option<(ObjectRef, Patch)>) {
-        let tried = recalled.map(|(workload, patch)| (workload, Rc::new(patch)));
-        self.table.tried.extend(tried);
-    }
-
-    pub fn tried_patch(&self) -> Option<&Rc<Patch>> {
-        Some(self.tried_action()?.1)
-    }
-
-    pub fn undo_patch(&mut self) {
-        if let Some((index, _)) = self.tried_action() {
-            self.change(|editor| editor.remove_actions(index..=index));
+            self.table.awaits_time = true;
         }
     }
 }

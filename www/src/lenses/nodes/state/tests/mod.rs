@@ -106,11 +106,9 @@ impl NodesState {
             let result = run_to_completion(request.compute(&|_| ()));
             state.set_table(request, result);
         }
-        if let Some((table, index)) = state.offer_request() {
-            let recalled = run_to_completion(state.recall_patch());
-            state.set_recalled_patch(recalled);
-            let offer = run_to_completion(table.offer(index, &mut Default::default()));
-            state.set_offer((table, index), offer);
+        if let Some((table, index, column)) = state.offer_request() {
+            let offer = run_to_completion(table.offer(index, column, &mut Default::default()));
+            state.set_offer((table, index, column), offer);
         }
         state
     }

@@ -2,7 +2,7 @@
 
 use super::zones::{WEB, manifests, sample};
 use super::*;
-use kubeloupe_engine::zone_table::Outcome;
+use kubeloupe_engine::zone_table::{Column, Outcome, ReportOptions};
 use kubeloupe_formats::survival::Severity;
 use kubeloupe_formats::survival::format_rounded_wait;
 
@@ -33,7 +33,7 @@ fn starts_in(seconds: u32) -> String {
 }
 
 fn outcome(state: &NodesState) -> Option<Outcome> {
-    Some(state.current_table()?.rows[0].outcome)
+    Some(state.current_table()?.rows[0].outcome(Column::Zone))
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn only_new_files_open_with_the_table_and_others_can_ask_for_it() {
 
 #[test]
 fn watch_fails_the_worst_zone_and_there_is_a_way_back() {
-    let watched = single_replica().then(|state| state.watch(0));
+    let watched = single_replica().then(|state| state.watch(0, Column::Zone));
     assert!(!watched.shows_table());
     assert_eq!(watched.totals(), [4, 4, 1]);
     let back = watched.then(|state| state.set_shows_table(true));
@@ -65,17 +65,15 @@ fn tried_patch_changes_the_table_and_can_be_undone() {
         .then(|state| state.table.selected = Some(web))
         .then(NodesState::try_patch);
     assert_eq!(outcome(&tried), Some(Outcome::Safe));
-    let tried = tried.then(|state| state.add_requests(vec![json!({ "create": { "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "later", "namespace": "default" } } })]));
-    assert!(tried.tried_patch().is_some());
     assert!(
         tried
             .current_table()
             .unwrap()
-            .markdown(&[], Lang::En)
+            .markdown(&ReportOptions::default(), Lang::En)
             .contains("your changes")
     );
     assert_eq!(
-        outcome(&tried.then(NodesState::undo_patch)),
+        outcome(&tried.after(NodesState::undo)),
         Some(Outcome::Interrupted)
     );
 }
@@ -110,7 +108,12 @@ fn watch_agrees_with_every_row_of_the_table() {
     for (manifests, expected) in applications {
         let state = with_table(&manifests);
         let table = state.current_table().expect(&manifests);
-        let results = Vec::from_iter(table.rows.iter().map(|row| row.result(1, Lang::En)));
+        let results = Vec::from_iter(
+            table
+                .rows
+                .iter()
+                .map(|row| row.cell(Column::Zone, 1, Lang::En).result),
+        );
         assert!(results.iter().any(|result| result == expected), "{results:?}");
         for (index, row) in table
             .rows
@@ -118,7 +121,7 @@ fn watch_agrees_with_every_row_of_the_table() {
             .enumerate()
             .filter(|(_, row)| row.zone().is_some())
         {
-            let watched = state.then(|state| state.watch(index));
+            let watched = state.then(|state| state.watch(index, Column::Zone));
             let verdict = watched.shown().history.verdict_of(&row.object).unwrap();
             let outcome = match verdict.severity {
                 Severity::Down => Outcome::Down,
@@ -127,7 +130,7 @@ fn watch_agrees_with_every_row_of_the_table() {
                 _ => Outcome::Safe,
             };
             let sentence = verdict.sentence(Lang::En);
-            match row.outcome {
+            match row.outcome(Column::Zone) {
                 Outcome::Unprotected => assert_eq!(outcome, Outcome::Safe, "{sentence}"),
                 other => assert_eq!(outcome, other, "{sentence}"),
             }
@@ -170,27 +173,50 @@ fn the_way_back_keeps_every_action_but_the_disruptions() {
 }
 
 #[test]
-fn tried_patch_is_recognised_in_a_document_that_is_opened_again() {
-    const AUTOSCALER: &str = "---
+fn replicas_can_be_changed_after_a_patch() {
+    let state = single_replica();
+    let web = state.current_table().unwrap().rows[0].object.clone();
+    let tried = state
+        .then(|state| state.table.selected = Some(web.clone()))
+        .then(NodesState::try_patch);
+    assert_eq!(tried.written_workload(&web).unwrap().replicas, Some(2));
+    let scaled = tried.then(|state| state.set_replicas(&web, 5));
+    assert_eq!(scaled.current_table().unwrap().rows[0].wanted, 5);
+}
+
+#[test]
+fn watch_plays_the_upgrade_with_the_results_of_the_table() {
+    const BUDGET: &str = "---
+{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: held}, spec: {minAvailable: 1, selector: {matchLabels: {app: held}}}}
+---
 {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: a},
-  spec: {minReplicas: 1, maxReplicas: 5, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}";
-    let select = |state: &mut NodesState| {
-        state.table.selected = Some(state.current_table().unwrap().rows[0].object.clone());
-    };
-    for autoscaler in ["", AUTOSCALER] {
-        let tried = with_table(&(deployment("web", "", "") + autoscaler))
-            .then(select)
-            .then(NodesState::try_patch);
-        let reopened = NodesState::of_editor(tried.editor()).then(select);
-        let [before, after] = [&tried, &reopened].map(|state| state.tried_patch().unwrap());
-        assert_eq!((&after.diff, &after.commands), (&before.diff, &before.commands));
-        assert_eq!(
-            outcome(&reopened.then(NodesState::undo_patch)),
-            Some(Outcome::Interrupted)
-        );
+  spec: {minReplicas: 1, maxReplicas: 5, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}
+";
+    let state =
+        with_table(&(deployment("held", "", "") + &deployment("cart", "", "") + BUDGET + "---" + WEB));
+    let table = state.current_table().unwrap();
+    let watched = state.then(|state| state.watch(0, Column::Upgrade));
+    assert!(!watched.shows_table() && watched.skipped.is_empty());
+    let results = table.rows.iter().map(|row| {
+        let verdict = watched.shown().history.verdict_of(&row.object).unwrap();
+        (
+            row.object.name.as_str(),
+            row.outcome(Column::Upgrade),
+            verdict.severity,
+        )
+    });
+    assert_eq!(
+        Vec::from_iter(results),
+        [
+            ("cart", Outcome::Interrupted, Severity::Interrupted),
+            ("web", Outcome::Interrupted, Severity::Interrupted),
+            ("held", Outcome::Blocked, Severity::Unaffected),
+        ]
+    );
+    for back in [
+        watched.then(|state| state.set_shows_table(true)),
+        watched.after(NodesState::undo),
+    ] {
+        assert!(back.document().actions.is_empty() && back.current_table().is_some());
     }
-    let body = json!({ "spec": { "replicas": 4 } });
-    let own = json!({ "patch": { "kind": "Deployment", "namespace": "default", "name": "web", "type": "merge", "body": body } });
-    let patched = single_replica().then(|state| state.add_requests(vec![own]));
-    assert!(patched.then(select).tried_patch().is_none());
 }

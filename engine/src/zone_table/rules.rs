@@ -1,0 +1,176 @@
+//! Adds to the rows what holds in any placement: budgets, autoscalers, the rules about zones, and the assumed Nodes.
+
+use super::autoscaler::Autoscaler;
+use super::patch::{NoPatch, workload};
+use super::row::{Row, RowBudget};
+use kubeloupe_core::controllers::workloads::controller_of;
+use kubeloupe_core::object::ObjectKey;
+use kubeloupe_core::scheduler::{SpreadQuestion, ZoneSpread};
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::dump::Note;
+use kubeloupe_formats::error::imported::ImportNote;
+use kubeloupe_formats::manifest;
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::wire::reference::ObjectRef;
+use serde_json::Value;
+
+pub(super) fn add(rows: &mut [Row], world: &World, scenario: &Scenario, zone_count: usize) {
+    let samples = rows.iter().filter_map(|row| world.api().get(row.pods.first()?));
+    let ties = world.ties(&Vec::from_iter(samples.map(|pod| &**pod)));
+    for (row, ties) in rows.iter_mut().filter(|row| !row.pods.is_empty()).zip(ties) {
+        row.ties = ties;
+    }
+    let specs = Vec::from_iter(rows.iter().map(|row| {
+        workload(world, &row.object)
+            .map(|object| manifest::current(world, scenario.epoch, object)["spec"].take())
+            .unwrap_or_default()
+    }));
+    let (autoscalers, budgets) = (
+        Autoscaler::all(world, scenario.epoch),
+        world.clone().budgets(None),
+    );
+    let mut questions = Vec::new();
+    for index in 0..rows.len() {
+        let members = Vec::from_iter(judged_together(rows, &specs, index, world).map(|member| &rows[member]));
+        let pods = match members[..] {
+            [] => rows[index].pods.clone(),
+            _ => Vec::from_iter(members.iter().flat_map(|member| member.pods.iter().copied())),
+        };
+        let together = Vec::from_iter(members.iter().map(|member| member.object.clone()));
+        let row = &mut rows[index];
+        row.together = together;
+        row.autoscaler = autoscalers.iter().find(|one| one.scales(&row.object)).cloned();
+        row.no_replica = NoPatch::of(row, world, &specs[index]);
+        for budget in budgets
+            .iter()
+            .filter(|budget| row.ties.budgets.contains(&budget.status.key))
+        {
+            let (status, healthy) = (budget.status, budget.healthy_pods.iter());
+            let others = healthy.filter(|pod| !pods.contains(pod)).count();
+            row.budgets
+                .extend(world.api().get(&status.key).map(|object| RowBudget {
+                    object: ObjectRef::of(world.cluster(), object),
+                    status,
+                    spec: world.fields(object)["spec"].take(),
+                    kept: status.desired_healthy.saturating_sub(others),
+                    is_controlled: controller_of(object).is_some(),
+                }));
+        }
+        add_assumed_nodes(row, &scenario.notes);
+        questions.push(SpreadQuestion {
+            pods,
+            count: 0,
+            max: 0,
+            max_surge: max_surge(row, &specs[index]),
+        });
+    }
+
+    let own = Vec::from_iter(
+        rows.iter()
+            .map(|row| (row.object.clone(), row.wanted, row.ready, max_pods(row))),
+    );
+    for (index, (row, question)) in rows.iter_mut().zip(&mut questions).enumerate() {
+        question.max = own[index].3;
+        for (_, wanted, ready, max) in own
+            .iter()
+            .filter(|one| one.0 != row.object && row.together.contains(&one.0))
+        {
+            (row.wanted, row.ready, question.max) =
+                (row.wanted + wanted, row.ready + ready, question.max + max);
+        }
+        (row.zone.lowest, row.upgrade.lowest) = (row.ready, row.ready);
+        // For a single Pod, the answer tells whether a second one is enough.
+        question.count = row.wanted.max(2);
+    }
+    for ((row, spread), question) in rows
+        .iter_mut()
+        .zip(world.zone_spreads(&questions))
+        .zip(&questions)
+    {
+        row.spread = spread;
+        row.enough = match spread {
+            ZoneSpread::ScaleDown(enough) => enough,
+            ZoneSpread::Required | ZoneSpread::Rollout => question.count,
+            _ => ZoneSpread::enough_pods(question.max, zone_count.max(2), 1).max(question.count),
+        };
+    }
+}
+
+/// The number of Pods from which it can be scaled down in any order. A StatefulSet keeps its first Pods, and zonal disks
+/// keep those where the scheduler has spread them.
+fn max_pods(row: &Row) -> usize {
+    match &row.autoscaler {
+        Some(autoscaler) if row.object.kind != "StatefulSet" || !row.is_tied_to_zone => autoscaler.max,
+        _ => row.wanted,
+    }
+}
+
+/// The `maxSurge` of a Deployment's rolling update, or else null.
+fn max_surge(row: &Row, spec: &Value) -> Value {
+    if row.object.kind != "Deployment" || spec["strategy"]["type"] == "Recreate" {
+        return Value::Null;
+    }
+    let stated = spec["strategy"]["rollingUpdate"].get("maxSurge");
+    stated.cloned().unwrap_or("25%".into())
+}
+
+fn add_assumed_nodes(row: &mut Row, notes: &[Note]) {
+    let name = row.object.to_string();
+    for note in notes.iter().filter_map(Note::imported) {
+        if let ImportNote::Assumed(assumption) = note
+            && assumption.enabled
+            && assumption.needed_by.contains(&name)
+        {
+            row.relies_on_pool |= assumption.is_about_pool();
+            if let Some(key) = assumption.node_label() {
+                row.assumed_label = Some(key.into());
+            }
+        }
+    }
+}
+
+/// The indexes of the workloads that serve as one with this row, or none. They have one budget and the same images.
+/// A Service selects them all, and no other selects only some of them, unless it governs a StatefulSet.
+fn judged_together(
+    rows: &[Row],
+    specs: &[Value],
+    index: usize,
+    world: &World,
+) -> impl Iterator<Item = usize> + use<> {
+    let images = |index: usize| {
+        let containers = specs[index]["template"]["spec"]["containers"].as_array()?.iter();
+        containers
+            .map(|container| container["image"].as_str())
+            .collect::<Option<Vec<_>>>()
+    };
+    let budgets = &rows[index].ties.budgets;
+    let is_like = |other: &usize| {
+        budgets.len() == 1
+            && rows[*other].ties.budgets == *budgets
+            && images(*other).is_some_and(|theirs| Some(theirs) == images(index))
+    };
+    let mut members = Vec::from_iter((0..rows.len()).filter(is_like));
+    let selects_all = |service: &ObjectKey| {
+        members
+            .iter()
+            .all(|&member| rows[member].ties.services.contains(service))
+    };
+    let governs = |service: &ObjectKey| {
+        let name = world.cluster().names.text(service.name);
+        members.iter().any(|&member| specs[member]["serviceName"] == name)
+    };
+    let is_one = members.len() > 1
+        && rows[index].ties.services.iter().any(selects_all)
+        && members.iter().all(|&member| {
+            let row = &rows[member];
+            row.unknown.is_none()
+                && row.unstarted.is_none()
+                && row
+                    .ties
+                    .services
+                    .iter()
+                    .all(|service| selects_all(service) || governs(service))
+        });
+    members.retain(|_| is_one);
+    members.into_iter()
+}
