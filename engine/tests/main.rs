@@ -34,6 +34,7 @@ mod lesson_search;
 mod lesson_sliders;
 mod lesson_variations;
 mod lessons;
+mod manifest_forecasts;
 mod node_steps;
 mod nodes_picture;
 mod operator_figures;

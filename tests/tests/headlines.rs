@@ -10,7 +10,6 @@ use kubeloupe_formats::diagnosis::Findings;
 use kubeloupe_formats::dump::Options;
 use kubeloupe_formats::dump::internal::are_manifests;
 use kubeloupe_formats::forecast::Forecaster;
-use kubeloupe_formats::forecast::provenance::Provenance;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::three_way_patch;
 use kubeloupe_formats::scenario::internal::ScenarioRun;
@@ -503,16 +502,7 @@ fn manifest_is_called_a_manifest() {
             is_manifest,
             "{error}"
         );
-        let provenance = Provenance {
-            has_only_manifests: are_manifests(&[source]),
-            ..Provenance::default()
-        };
-        let report = provenance.annotate_text("Report".to_owned(), Lang::En);
-        assert_eq!(
-            report.starts_with("Warning: the input is a manifest"),
-            is_manifest,
-            "{text}"
-        );
+        assert_eq!(are_manifests(&[source]), is_manifest, "{text}");
     }
 }
 

@@ -22,16 +22,22 @@ use kubeloupe_formats::forecast::provenance::Provenance;
 use kubeloupe_formats::forecast::{Asking, Forecaster, Preparation};
 use kubeloupe_formats::live::{Access, LiveSnapshot};
 use kubeloupe_formats::result::SkippedInput;
+use kubeloupe_formats::scenario::application::Application;
 use kubeloupe_formats::text::{Lang, describe_notes};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// A cluster dump. Call `advance` until it is loaded, then start forecasts or diagnoses.
+/// A larger input is always read as a dump.
+const MAX_COPIED_BYTES: usize = 64 << 20;
+
+/// A cluster dump, or manifests on an assumed cluster. Call `advance` until it is loaded, then start forecasts or diagnoses.
 #[wasm_bindgen]
 pub struct DumpHandle {
     stage: Stage,
     options: CommandOptions,
+    /// A copy of the input, kept only while it may turn out to be manifests, because a stream can be read only once.
+    copy: Option<Sources>,
     /// Where the input came from, whether it is complete, and the Kubernetes version inferred from it.
     provenance: Provenance,
     bytes_read: u64,
@@ -59,6 +65,7 @@ impl DumpHandle {
         if let Some(minor) = options.version.minor {
             snapshot_config(options, minor)?;
         }
+        let copy = (dumps.held_bytes() <= MAX_COPIED_BYTES).then(|| dumps.clone());
         let mut reader = dumps.into_dump_reader(built_in_cluster(options.version.minor()), options.now);
         if let Some(namespace) = &options.default_namespace {
             reader.set_default_namespace(namespace);
@@ -66,6 +73,7 @@ impl DumpHandle {
         Ok(DumpHandle {
             stage: Stage::Reading(Box::new(reader)),
             options: options.clone(),
+            copy,
             provenance: Provenance::default(),
             bytes_read: 0,
             object_count: 0,
@@ -84,13 +92,22 @@ impl DumpHandle {
             let progress = progress.map_err(|error| input_error(&error, self.options.lang))?;
             self.bytes_read = progress.read;
             self.object_count = progress.objects;
+            if reader.has_stored_object() || progress.read > MAX_COPIED_BYTES as u64 {
+                self.copy = None;
+            }
             if !progress.done {
                 return Ok(false);
+            }
+            if let Some(copy) = self.copy.take().filter(|_| reader.has_only_manifests())
+                && let Some(preparation) = prepare_manifests(&copy, &self.options)
+                    .map_err(|error| input_error(&error, self.options.lang))?
+            {
+                self.provenance.assumed_cluster = true;
+                self.stage = Stage::Preparing(Box::new(preparation));
             }
         }
         self.stage = match std::mem::replace(&mut self.stage, Stage::Failed) {
             Stage::Reading(mut reader) => {
-                self.provenance.has_only_manifests = reader.has_only_manifests();
                 if self.options.version.minor.is_none() {
                     self.provenance.inferred_version = reader.infer_version();
                 }
@@ -103,7 +120,6 @@ impl DumpHandle {
                 Some((cluster, dump)) => {
                     let dump = dump.map_err(|error| input_error(&error, self.options.lang))?;
                     self.object_count = dump.objects.len();
-                    self.provenance.incomplete = dump.notes.iter().any(Note::is_missing_input);
                     let config = snapshot_config(&self.options, cluster.minor)?;
                     Stage::Preparing(Box::new(Preparation::new(cluster, dump, config)))
                 }
@@ -112,7 +128,11 @@ impl DumpHandle {
                 let done = preparation.advance(u64::from(budget));
                 self.steps = preparation.steps();
                 if done {
-                    Stage::Ready(Rc::new(preparation.finish()))
+                    let forecaster = preparation.finish();
+                    // For a live cluster, `access` says what was not read.
+                    self.provenance.incomplete = self.provenance.access.is_none()
+                        && forecaster.notes().iter().any(Note::is_missing_input);
+                    Stage::Ready(Rc::new(forecaster))
                 } else {
                     Stage::Preparing(preparation)
                 }
@@ -134,6 +154,9 @@ impl DumpHandle {
     /// Supplies the next chunk of the input that `awaited_source` returned. An empty chunk marks the end of that input.
     pub fn supply(&mut self, chunk: &[u8]) {
         if let Stage::Reading(reader) = &mut self.stage {
+            if let Some((copy, index)) = self.copy.as_mut().zip(reader.awaited_source()) {
+                copy.append_to_streamed(index, chunk);
+            }
             reader.supply(chunk);
         }
     }
@@ -308,6 +331,17 @@ impl DumpHandle {
     }
 }
 
+/// Returns `None` if the files must be read as a dump.
+fn prepare_manifests(files: &Sources, options: &CommandOptions) -> Result<Option<Preparation>, LoadError> {
+    let Some(mut application) = Application::read(&files.as_input_files())? else {
+        return Ok(None);
+    };
+    if let Some(namespace) = &options.default_namespace {
+        application.set_default_namespace(namespace);
+    }
+    Preparation::of_application(application, &options.version, options.controllers)
+}
+
 /// The simulator configuration for a dump or a live cluster of Kubernetes 1.`minor`.
 fn snapshot_config(options: &CommandOptions, minor: u32) -> Result<Config, JsValue> {
     let mut config = Config::for_snapshot(options.controllers);
@@ -342,6 +376,7 @@ impl DumpHandle {
                 config,
             ))),
             options: options.clone(),
+            copy: None,
             provenance,
         })
     }

@@ -10,7 +10,6 @@ use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dot::{GraphDiff, SimulatedGraph, read};
 use kubeloupe_formats::dump::internal::DumpReader;
 use kubeloupe_formats::forecast::internal::built_in_cluster;
-use kubeloupe_formats::forecast::provenance::Provenance;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::text::{Lang, describe_notes};
 use wasm_bindgen::JsValue;
@@ -21,7 +20,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct GraphReport {
     graph: SimulatedGraph,
-    provenance: Provenance,
+    has_only_manifests: bool,
     /// Whether the DOT output lists a missing owner under its dependent's UID, as the garbage collector's debug endpoint
     /// does, or under its own UID.
     form: DotForm,
@@ -48,7 +47,10 @@ impl GraphReport {
     pub fn notes(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
         let notes = describe_notes(self.graph.notes(), self.graph.cluster(), lang);
-        [notes, self.provenance.describe(lang)].concat().join("\n")
+        let warning = self
+            .has_only_manifests
+            .then(|| DumpReader::manifest_warning(lang));
+        [notes, Vec::from_iter(warning)].concat().join("\n")
     }
 }
 
@@ -146,15 +148,12 @@ impl GraphHandle {
 
     /// Builds the graph, once everything is read.
     pub fn finish(self) -> Result<GraphReport, JsValue> {
-        let provenance = Provenance {
-            has_only_manifests: self.reader.has_only_manifests(),
-            ..Provenance::default()
-        };
+        let has_only_manifests = self.reader.has_only_manifests();
         let (cluster, dump) = self.reader.finish();
         let dump = dump.map_err(|error| input_error(&error, self.lang))?;
         Ok(GraphReport {
             graph: SimulatedGraph::of_dump(cluster, dump, self.config),
-            provenance,
+            has_only_manifests,
             form: self.form,
         })
     }

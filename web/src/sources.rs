@@ -117,6 +117,18 @@ impl Sources {
         &self.files
     }
 
+    pub(crate) fn held_bytes(&self) -> usize {
+        self.files.iter().map(|file| file.bytes.len()).sum()
+    }
+
+    /// Keeps a chunk of a streamed input. `index` counts only those.
+    pub(crate) fn append_to_streamed(&mut self, index: usize, chunk: &[u8]) {
+        let mut streamed = self.files.iter_mut().filter(|file| file.streamed_size.is_some());
+        if let Some(file) = streamed.nth(index) {
+            file.bytes.extend_from_slice(chunk);
+        }
+    }
+
     pub(crate) fn as_sources(&self) -> Vec<Source<'_>> {
         let sources = self.files.iter().map(|file| Source {
             name: &file.name,

@@ -569,7 +569,8 @@ fn collect_concerns(
     }
     // Report the claims that are deleted with this pod's namespace, but are not in the snapshot.
     for mount in volumes::mounts(cx, object) {
-        if cx.last_known(mount.claim).is_none() && cx.is_terminating(key.namespace) {
+        let claim = cx.last_known(mount.claim);
+        if claim.is_none_or(|claim| cx.is_assumed(claim)) && cx.is_terminating(key.namespace) {
             concerns.insert((Concern::VolumeUnknown, mount.claim));
         }
     }
@@ -603,6 +604,7 @@ pub(super) fn claim_concern(cx: &mut ReconcileContext<'_>, claim: &Object) -> Op
     let volume = cx.key_named(VOLUME, Name::EMPTY, name)?;
     let volume_fields = cx
         .last_known(volume)
+        .filter(|volume| !cx.is_assumed(volume))
         .map(|volume| cx.fields(volume))
         .unwrap_or_default();
     match volume_fields["spec"]["persistentVolumeReclaimPolicy"].as_str() {

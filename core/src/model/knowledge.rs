@@ -28,7 +28,7 @@ impl Knowledge {
 /// depends on the missing information.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Gaps {
-    /// Uids of the owners and Namespaces that were added because other objects imply them.
+    /// Uids of the objects, such as owners and Namespaces, that were added because other objects imply them.
     pub assumed: Set<Name>,
     /// Uids of the workloads whose spec, ReplicaSets or pods are missing.
     pub incomplete: Set<Name>,

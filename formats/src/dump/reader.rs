@@ -6,6 +6,7 @@ use crate::error::imported::ImportNote;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
 use crate::input::{Context, Feed, Source};
+use crate::text::Lang;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::builtin_kinds;
 use kubeloupe_core::slices::{WorkBudget, run_to_completion};
@@ -160,6 +161,16 @@ impl<'a> DumpReader<'a> {
     /// UIDs.
     pub fn has_only_manifests(&self) -> bool {
         self.accumulator.stored_object.is_none() && self.accumulator.has_object_without_uid
+    }
+
+    /// Whether an object that was read so far comes from an API server.
+    pub fn has_stored_object(&self) -> bool {
+        self.accumulator.stored_object.is_some()
+    }
+
+    /// The warning for a command that needs a dump, if the input [has only manifests](Self::has_only_manifests).
+    pub fn manifest_warning(lang: Lang) -> String {
+        tr!(lang, note_manifests, advice = tr!(lang, note_manifests_advice))
     }
 
     /// Whether the input may be an application's files, which only a

@@ -206,6 +206,8 @@ pub enum Problem {
     Manifests,
     /// Manifests exceed their size limit.
     ManifestsTooLarge,
+    /// Manifests ask for more Pods than are simulated for them.
+    TooManyPods,
     /// A scenario's `imported` is invalid.
     InvalidImported,
     /// This keeps the manifests from opening.

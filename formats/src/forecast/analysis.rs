@@ -251,6 +251,11 @@ impl Asking {
         for impact in &mut self.impacts {
             super::operators::add_removed_operators(impact);
             super::unread::mark_forbidden_volumes(&mut impact.caveats, forecaster.notes());
+            if forecaster.is_assumed && !self.drained_nodes.is_empty() {
+                let resources = super::assumed_cluster::operated_resources(forecaster);
+                (impact.simulation_limits)
+                    .extend((!resources.is_empty()).then_some(("operator-pods", resources)));
+            }
             if forecaster.notes().iter().any(Note::is_missing_input) {
                 impact.simulation_limits.push((
                     "incomplete-input",

@@ -1,8 +1,11 @@
 //! Loads a dump into a simulated cluster on which deletions can be forecast.
 
+use super::assumed_cluster;
 use super::target::{TargetError, resolve};
 use crate::dump::{Dump, Note, Options, read_dump};
+use crate::scenario::application::Application;
 use crate::snapshot::Snapshot;
+use crate::versions::VersionChoice;
 use crate::versions::version_choice::older_minor_note;
 use crate::wire::epoch::Epoch;
 use crate::{LoadError, Source};
@@ -10,6 +13,7 @@ use kubeloupe_core::Set;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::internal::{Baseline, Forecast, ForecastLimits, ForecastQuery, ForecastRun};
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{DefaultPolicy, KindId, Name, Object, ObjectKey, builtin_kinds};
 use kubeloupe_core::sim::{Config, World};
 use kubeloupe_core::slices::{Job, SLICE_STEPS, WorkBudget, run_to_completion};
@@ -20,16 +24,18 @@ use std::sync::{Arc, Mutex, MutexGuard};
 #[derive(Clone, Debug)]
 pub struct Forecaster {
     /// The cluster after the informers have synced and before any controller has acted.
-    initial_world: World,
+    pub(super) initial_world: World,
     /// The cluster after the controllers have processed their initial work. Every deletion starts from here.
-    settled_run: ForecastRun,
+    pub(super) settled_run: ForecastRun,
     /// The UIDs of placeholder objects for owners that are not in the dump.
-    placeholders: Set<Name>,
+    pub(super) placeholders: Set<Name>,
     /// The outcomes if nothing is deleted. Each forecast is compared with them.
-    baseline: Baseline,
-    short_names: Vec<(Name, KindId)>,
-    notes: Vec<Note>,
-    epoch: Epoch,
+    pub(super) baseline: Baseline,
+    pub(super) short_names: Vec<(Name, KindId)>,
+    pub(super) notes: Vec<Note>,
+    pub(super) epoch: Epoch,
+    /// Whether the cluster was assumed for manifests.
+    pub(super) is_assumed: bool,
 }
 
 impl Forecaster {
@@ -245,6 +251,27 @@ impl Preparation {
         }
     }
 
+    /// Starts from manifests, on the cluster that the table of zones assumes for them. Returns `None` if they must be
+    /// read as a dump.
+    pub fn of_application(
+        application: Application,
+        version: &VersionChoice,
+        controllers: ControllerSet,
+    ) -> Result<Option<Self>, LoadError> {
+        let step_count = Arc::<AtomicU64>::default();
+        Ok(assumed_cluster::start(application, version)?.map(|scenario| {
+            let job = Job::new(assumed_cluster::prepare(
+                scenario,
+                controllers,
+                step_count.clone(),
+            ));
+            Preparation {
+                state: Arc::new(Mutex::new(State::Running(job))),
+                step_count,
+            }
+        }))
+    }
+
     /// The number of steps taken so far.
     pub fn steps(&self) -> u64 {
         self.step_count.load(Ordering::Relaxed)
@@ -266,11 +293,21 @@ async fn prepare(
     step_count: Arc<AtomicU64>,
 ) -> Forecaster {
     let work_budget = &mut WorkBudget::default();
+    let snapshot = Snapshot::in_slices(cluster, objects, &listed_kinds, config, 1, work_budget).await;
+    prepare_snapshot(snapshot, epoch, step_count).await
+}
+
+pub(super) async fn prepare_snapshot(
+    snapshot: Snapshot,
+    epoch: Epoch,
+    step_count: Arc<AtomicU64>,
+) -> Forecaster {
+    let work_budget = &mut WorkBudget::default();
     let Snapshot {
         mut world,
         objects,
         assumed: placeholders,
-    } = Snapshot::in_slices(cluster, objects, &listed_kinds, config, 1, work_budget).await;
+    } = snapshot;
     if !objects
         .iter()
         .any(|object| world.cluster().is_kind(object.kind, ("", "Namespace")))
@@ -316,6 +353,7 @@ async fn prepare(
         short_names: Vec::new(),
         notes: Vec::new(),
         epoch,
+        is_assumed: false,
     }
 }
 

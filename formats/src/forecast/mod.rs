@@ -2,6 +2,7 @@
 
 mod acceptance;
 mod analysis;
+mod assumed_cluster;
 pub(crate) mod cleanup;
 mod drains;
 mod dry_run;

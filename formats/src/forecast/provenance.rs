@@ -1,4 +1,4 @@
-//! What a report states about its input: an inferred version, and resources that were not read.
+//! What a report states about its input: an assumed cluster, an inferred version, and resources that were not read.
 
 use crate::catalogue::Lang;
 use crate::dump::inference::InferredVersion;
@@ -21,31 +21,23 @@ pub struct Provenance {
     /// resource was forbidden.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub incomplete: bool,
-    /// The input has manifests in place of a dump.
-    #[serde(skip)]
-    pub has_only_manifests: bool,
+    /// Present and true when the input has manifests in place of a dump, so that their cluster is assumed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub assumed_cluster: bool,
 }
 
 impl Provenance {
-    /// Describes the input, the inferred version and the resources that were not read, as sentences for the user.
+    /// Describes the assumed cluster, the inferred version and the resources that were not read, as sentences for the
+    /// user.
     pub fn describe(&self, lang: Lang) -> Vec<String> {
-        self.manifest_warning(lang)
-            .into_iter()
-            .chain(self.closing_notes(lang))
-            .collect()
-    }
-
-    fn manifest_warning(&self, lang: Lang) -> Option<String> {
-        self.has_only_manifests
-            .then(|| tr!(lang, note_manifests, advice = tr!(lang, note_manifests_advice)))
-    }
-
-    fn closing_notes(&self, lang: Lang) -> Vec<String> {
         let version = self
             .inferred_version
             .iter()
             .map(|version| version.describe_with_override_hint(lang));
-        version
+        let assumed = self
+            .assumed_cluster
+            .then(|| tr!(lang, note_assumed_cluster).to_owned());
+        (assumed.into_iter().chain(version))
             .chain(self.access.iter().flat_map(|access| access.describe(lang)))
             .collect()
     }
@@ -54,10 +46,7 @@ impl Provenance {
     /// warning before the report.
     pub fn annotate_text(&self, report: String, lang: Lang) -> String {
         let append = |report: String, sentence| format!("{}\n\n{sentence}\n", report.trim_end());
-        let mut report = self.closing_notes(lang).into_iter().fold(report, append);
-        if let Some(warning) = self.manifest_warning(lang) {
-            report = format!("{warning}\n\n{report}");
-        }
+        let report = self.describe(lang).into_iter().fold(report, append);
         if self.incomplete {
             return format!("{}\n\n{report}", tr!(lang, note_incomplete_input));
         }

@@ -220,7 +220,8 @@ impl Selection<'_> {
             Err(error @ TargetError::Ambiguous { .. }) => return Err(SelectionError::Target(error)),
             _ => self.check_target_kind_was_listed(forecaster, &target, namespace)?,
         }
-        if self.ignore_not_found {
+        // An assumed cluster lacks most hooks.
+        if self.ignore_not_found || forecaster.is_assumed && entry.annotations["helm.sh/hook"].is_string() {
             return Ok(None);
         }
         let prefix = namespace.map_or_else(String::new, |namespace| format!("{namespace}/"));

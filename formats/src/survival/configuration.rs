@@ -72,7 +72,7 @@ velero.io BackupStorageLocation Schedule VolumeSnapshotLocation
 vpcresources.k8s.aws";
 
 /// Whether objects of the kind only configure others. Without its group, the kind must be listed by its name.
-pub(super) fn is_configuration(group: Option<&str>, kind: &str) -> bool {
+pub(crate) fn is_configuration(group: Option<&str>, kind: &str) -> bool {
     let add_ons = ADD_ON_KINDS.iter().map(|entry| (entry.group, entry.kinds));
     let listed = CONFIGURATION_KINDS
         .lines()

@@ -5,7 +5,7 @@
 
 mod cause;
 mod census;
-mod configuration;
+pub(crate) mod configuration;
 mod counts;
 mod nodes;
 mod text;

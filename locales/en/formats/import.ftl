@@ -8,6 +8,7 @@ import_unrendered =
         [yes] { $cause } Unpack the archive, render the folder that you deploy, and use the output instead:
        *[no] { $cause } Render the folder that you deploy, and use the output instead:
     }
+import_too_many_pods = The manifests ask for more than { $max } Pods. Open one application at a time, or use a dump of the cluster.
 import_too_large = The manifests are larger than { $max } MiB. Open one application at a time, or leave out its CustomResourceDefinitions.
 import_skipped = { $place }: { $object } was skipped. { $cause }
 import_refused = { $place }: { $object } is invalid. { $cause }

@@ -22,6 +22,7 @@ limit_name = { $limit ->
     [default-priority-class] the default priority
     [node-capacity] node capacity
     [preemption] preemption
+    [operator-pods] pods that operators create
     [unseen-budgets] budgets that the input may lack
     [budget-status] the status of a budget
     [partial-cluster] pods that the input may lack
@@ -87,6 +88,7 @@ limit_effect = { $limit ->
     [default-priority-class] New pods that name no PriorityClass get priority 0 instead, which changes what they can preempt and what can preempt them.
     [node-capacity] Whether the new pods get a node depends on which nodes the scheduler chooses, or the input lacks the requests or the nodes' allocatable resources.
     [preemption] A new pod has no room, so the scheduler may delete pods of lower priority on other nodes.
+    [operator-pods] An operator may create pods and budgets for it, and the assumed cluster lacks them.
     [unseen-budgets] The input has no PodDisruptionBudget, so it may omit one that blocks the drain. Add poddisruptionbudgets to the dump, or use the kubectl plugin, which can tell that there are none.
     [budget-status] The budget's status cannot be reproduced from the input. Its spec may be invalid, or some of its pods or their controller may be missing.
     [partial-cluster] The input has pods of at most one namespace, so the node may have other pods, and the other nodes less room. Dump all namespaces with -A.

@@ -75,6 +75,7 @@ note_logs_skipped =
 
 ## Incomplete input
 
+note_assumed_cluster = The input has manifests, so their cluster is assumed: they run alone on Nodes that fit, what they refer to exists, and a volume has the reclaim policy Delete unless they state another.
 note_manifests = Warning: the input is a manifest, not a dump of a cluster, so it lacks the pods and other objects that controllers would create. { $advice }
 note_manifests_advice = To apply it to an empty cluster, open it in the app, or write a scenario in the same folder with the line `files: [FILE]`. For `kubeloupe run`, add any `actions`. For `kubeloupe figure`, add a line such as `steps: [kubectl: kubectl delete KIND/NAME -n NAMESPACE]`.
 note_incomplete_input = Warning: the input is incomplete. This result covers only the objects that were read, and an owner that seems to be missing may exist.

@@ -8,6 +8,7 @@ import_unrendered =
         [yes] { $cause }请解压归档文件，渲染你实际部署的文件夹，并改用它的输出：
        *[no] { $cause }请渲染你实际部署的文件夹，并改用它的输出：
     }
+import_too_many_pods = 清单要求的 Pod 超过了 { $max } 个。请一次只打开一个应用，或使用集群的转储。
 import_too_large = 清单超过了 { $max } MiB。请一次只打开一个应用，或去掉其中的 CustomResourceDefinition。
 import_skipped = { $place }：已跳过 { $object }。{ $cause }
 import_refused = { $place }：{ $object } 无效。{ $cause }

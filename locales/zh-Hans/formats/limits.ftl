@@ -20,6 +20,7 @@ limit_name = { $limit ->
     [default-priority-class] 默认优先级
     [node-capacity] 节点容量
     [preemption] 抢占
+    [operator-pods] Operator 创建的 Pod
     [unseen-budgets] 输入中可能缺少的预算
     [budget-status] 预算的状态
     [partial-cluster] 输入中可能缺少的 Pod
@@ -84,6 +85,7 @@ limit_effect = { $limit ->
     [default-priority-class] 未指定 PriorityClass 的新 Pod 的优先级将变为 0，这会改变它们能抢占谁，以及谁能抢占它们。
     [node-capacity] 新的 Pod 能否获得节点取决于调度器选择哪些节点，或者输入中缺少资源请求或节点的可分配资源。
     [preemption] 有新的 Pod 没有空间，因此调度器可能删除其他节点上优先级更低的 Pod。
+    [operator-pods] Operator 可能为它创建 Pod 和预算，而假定的集群中没有这些对象。
     [unseen-budgets] 输入中没有 PodDisruptionBudget，因此可能遗漏了会阻塞腾空的预算。请在转储中加入 poddisruptionbudgets，或使用 kubectl 插件，它能确认集群中没有预算。
     [budget-status] 无法根据输入重现该预算的状态。它的 spec 可能无效，或者部分 Pod 或其控制器可能缺失。
     [partial-cluster] 输入中的 Pod 至多来自一个命名空间，因此该节点上可能还有其他 Pod，其他节点的空间也可能更少。请用 -A 转储所有命名空间。

@@ -37,6 +37,7 @@ note_files_skipped_more = 另跳过了 { $count } 个文件。使用 --json 可�
 note_unrecognized_text_skipped = { $place }：跳过了 { $count } 行无法识别的文本。
 note_logs_skipped = { $place }：跳过了 { $count } 行 kubectl 消息或日志。
 
+note_assumed_cluster = 输入是清单，因此其集群是假定的：它们单独运行在合适的 Node 上，它们引用的对象都存在，除非清单另有说明，卷的回收策略为 Delete。
 note_manifests = 警告：输入是清单，而不是集群的转储，因此缺少控制器会创建的 Pod 和其他对象。{ $advice }
 note_manifests_advice = 要把它应用到空集群，请在应用中打开它，或在同一文件夹中编写一个含有 `files: [FILE]` 这一行的场景。用于 `kubeloupe run` 时，请再添加所需的 `actions`。用于 `kubeloupe figure` 时，请再添加一行，例如 `steps: [kubectl: kubectl delete KIND/NAME -n NAMESPACE]`。
 note_incomplete_input = 警告：输入不完整。此结果仅涵盖已读取的对象，看似缺失的属主可能实际存在。

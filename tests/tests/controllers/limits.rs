@@ -434,7 +434,8 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
     // No built-in kind is unclassified, as another test shows.
     reported_ids.insert("unclassified-kind");
     // The tests of drains cover these.
-    reported_ids.insert("node-capacity preemption partial-cluster unseen-budgets budget-status");
+    reported_ids
+        .insert("node-capacity preemption partial-cluster operator-pods unseen-budgets budget-status");
     reported_ids.insert("volume-placement");
     // The tests of Services cover these.
     reported_ids.insert("unread-kind volume-detach");

@@ -711,6 +711,8 @@ export interface Provenance {
    * resource was forbidden.
    */
   readonly incomplete?: boolean,
+  /** Present and true when the input has manifests in place of a dump, so that their cluster is assumed. */
+  readonly assumedCluster?: boolean,
 }
 
 /** The `workqueue_*` metrics of one queue. */

@@ -24,8 +24,6 @@ for (const input of scenarios) {
 test("a manifest is called a manifest", async () => {
   const manifest = fixture("reports/rendered-chart.yaml");
   for (const [exitCode, command, ...rest] of [
-    [0, "forecast", "deploy/shop/web"],
-    [0, "diagnose"],
     [0, "graph"],
     [2, "run"],
     [2, "figure", "-o", "unwritten.svg"],

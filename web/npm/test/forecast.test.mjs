@@ -247,3 +247,18 @@ test("the small engine is enough for JSON", async () => {
   assert.equal(without(dump).status, 0);
   assert.equal(without(yaml).status, 2, "YAML needs the other module");
 });
+
+test("manifests get a forecast on an assumed cluster", async () => {
+  const chart = fixture("reports/rendered-chart.yaml");
+  const input = await readFile(chart, "utf8");
+  for (const question of [["ns/shop"], ["-f", chart, "--helm-uninstall"], ["--drain", "zone-a-01"]]) {
+    const { code, stdout, stderr } = await kubeloupe(["forecast", "-", ...question], { input });
+    assert.equal(code, 0, stderr);
+    assert.equal((stdout + stderr).match(/their cluster is assumed/g).length, 1);
+    assert.doesNotMatch(stdout, /Cannot tell/);
+  }
+  const report = await (await load(input)).forecast({ delete: ["ns/shop"], cascade: "background" });
+  assert.equal(report.assumedCluster, true);
+  assert.equal(report.forecasts[0].objects.filter(({ ref }) => ref.startsWith("Pod ")).length, 3);
+  assert.equal((await (await load(await readFile(dump))).forecast({ delete: ["ns/shop"] })).assumedCluster, undefined);
+});

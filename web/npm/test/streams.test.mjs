@@ -84,7 +84,7 @@ for (const [host, api] of Object.entries({ API: local, worker: remote })) {
 }
 
 test("a character on the border of two chunks of text stays whole", async () => {
-  const head = '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a", "labels": {"a": "';
+  const head = '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a", "uid": "a", "labels": {"a": "';
   const dump = await local.load(`${head.padStart(MIB - 1)}😀"}}}`);
   assert.equal((await dump.simulate()).objects().find(({ kind }) => kind === "ConfigMap").metadata.labels.a, "😀");
 });

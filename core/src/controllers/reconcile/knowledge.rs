@@ -80,6 +80,11 @@ impl ReconcileContext<'_> {
                 .is_some_and(|entry| entry.is_initial)
     }
 
+    /// Whether the object is a placeholder for one that the input only refers to.
+    pub(crate) fn is_assumed(&self, object: &Object) -> bool {
+        (self.snapshot_gaps).is_some_and(|gaps| gaps.assumed.contains(&object.meta.uid))
+    }
+
     /// Whether an object of this kind exists or has existed, not counting the placeholders in [`Gaps::assumed`].
     pub(crate) fn has_seen_kind(&self, kind: KindId) -> bool {
         let mut keys = self

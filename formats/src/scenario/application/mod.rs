@@ -12,6 +12,7 @@ mod namespaces;
 mod origin;
 mod reader;
 mod size;
+mod start;
 mod tools;
 
 pub(super) use assumptions::place_in_namespaces;
@@ -23,3 +24,4 @@ pub(crate) use lacking::{Lack, find_lacks};
 pub use origin::{Origin, Places, Unstored, origin_of};
 pub use reader::{Application, DumpPolicy, ManifestReader};
 pub use size::has_too_many_pods;
+pub use start::{InputFile, InputOptions};
