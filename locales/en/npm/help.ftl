@@ -20,6 +20,7 @@ dump_details =
 
       { $command }
 
+    DUMP can also be manifests, which then run on assumed Nodes with names such as zone-a-01.
     Without -n, all namespaces are included. Without --kubernetes, the version is inferred from the dump.
     To read a cluster without a dump, use kubectl loupe.
 

@@ -18,6 +18,7 @@ dump_details =
 
       { $command }
 
+    DUMP 也可以是清单，此时它们运行在假定的 Node 上，Node 的名称形如 zone-a-01。
     未指定 -n 时包含所有命名空间。未指定 --kubernetes 时根据转储文件推断版本。
     要直接读取集群，请使用 kubectl loupe。
 
