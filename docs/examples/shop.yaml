@@ -1,4 +1,4 @@
-# A small application for the guide. Each workload meets the failure of a zone differently.
+# A small application for the guide. Each workload meets a zone failure and a node upgrade differently.
 apiVersion: apps/v1
 kind: Deployment
 metadata: { name: web }
@@ -16,6 +16,13 @@ spec:
           nodeTaintsPolicy: Honor
           matchLabelKeys: [pod-template-hash]
           labelSelector: { matchLabels: { app: web } }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: { name: web }
+spec:
+  minAvailable: 3
+  selector: { matchLabels: { app: web } }
 ---
 apiVersion: apps/v1
 kind: Deployment

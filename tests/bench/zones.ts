@@ -15,11 +15,40 @@ function application(root: string, pods: number): object[] {
   return items;
 }
 
+const list = (items: object[]) => ({ apiVersion: "v1", kind: "List", items });
+
+/** A budget that lets one Pod of each of these Deployments be evicted at a time. */
+function budgets(deployments: object[]): object[] {
+  return (deployments as { metadata: object; spec: { selector: object } }[]).map(({ metadata, spec }) => ({
+    apiVersion: "policy/v1",
+    kind: "PodDisruptionBudget",
+    metadata,
+    spec: { maxUnavailable: 1, selector: spec.selector },
+  }));
+}
+
+/** Deployments with a Service each, and without any rule or budget. */
+function plainWorkloads(workloads: number, replicas: number): object[] {
+  return Array.from({ length: workloads }, (_, index) => {
+    const [metadata, labels] = [{ name: `app-${index}` }, { app: `app-${index}` }];
+    const containers = [{ name: "app", image: "app:1", resources: { requests: { cpu: "100m" } } }];
+    const template = { metadata: { labels }, spec: { containers } };
+    const spec = { replicas, selector: { matchLabels: labels }, template };
+    return [
+      { apiVersion: "apps/v1", kind: "Deployment", metadata, spec },
+      { apiVersion: "v1", kind: "Service", metadata, spec: { selector: labels, ports: [{ port: 80 }] } },
+    ];
+  }).flat();
+}
+
 function tables(setup: Setup, file: string): void {
-  const list = (pods: number) => ({ apiVersion: "v1", kind: "List", items: application(setup.root, pods) });
+  const plain = (pods: number) => list(application(setup.root, pods));
+  const guarded = (pods: number) => list([...plain(pods).items, ...budgets(plain(pods).items)]);
   const inputs = [
-    ["Manifests", 60, list],
-    ["Manifests", 1500, list],
+    ["Manifests", 60, plain],
+    ["Manifests with budgets", 60, guarded],
+    ["Manifests", 1500, plain],
+    ["Manifests with budgets", 1500, guarded],
     ["Dump", 1500, healthyDump],
   ] as const;
   const rows = inputs.map(([name, pods, make]) => {
@@ -38,7 +67,23 @@ function tables(setup: Setup, file: string): void {
       megabytes(usage.peakMegabytes),
     ];
   });
-  printTable("The table of three zones", ["Input", "Pods", "Elapsed time", "CPU time", "Peak memory"], rows);
+  printTable("Both columns of the table", ["Input", "Pods", "Elapsed time", "CPU time", "Peak memory"], rows);
+
+  const patched = [10, 100].map((workloads) => {
+    writeFileSync(file, JSON.stringify(list(plainWorkloads(workloads, 1))));
+    const [usage] = alternate(setup, 3, [cli(setup, "zones", file, "--json", "--patches")]);
+    const report: { workloads: { patch?: object; upgrade: { patch?: object } }[] } = JSON.parse(lastOutput(setup));
+    assert.equal(report.workloads.filter(({ patch, upgrade }) => patch && upgrade.patch).length, workloads);
+    return [count(workloads), seconds(usage.elapsedSeconds), seconds(usage.cpuSeconds)];
+  });
+  printTable("Two patches for each workload", ["Workloads", "Elapsed time", "CPU time"], patched);
+
+  const refused = [4, 40].map((workloads) => {
+    writeFileSync(file, JSON.stringify(list(plainWorkloads(workloads, 5000))));
+    const [usage] = alternate(setup, 3, [{ ...cli(setup, "zones", file), exitCodes: [2] }]);
+    return [count(workloads * 5000), seconds(usage.elapsedSeconds), megabytes(usage.peakMegabytes)];
+  });
+  printTable("Refusing too many Pods", ["Pods", "Elapsed time", "Peak memory"], refused);
 }
 
 export function zones(setup: Setup): void {

@@ -71,17 +71,18 @@ test("manifests open with the table, whose rows are watched and patched by keybo
   const lens = await show(page, "nodes");
   const row = lens.getByRole("row", { name: /^cart/ });
   await row.getByText("Down for about 6 minutes").waitFor();
-  await row.getByRole("button", { name: /^Watch/ }).press("Enter");
+  await row.getByRole("button", { name: /^Watch .* fails$/ }).press("Enter");
   await outcomeIs(lens, "1 workload down");
   await page.keyboard.press("Enter");
-  await row.getByRole("button", { name: "cart", exact: true }).press("Enter");
-  await button(lens, "Try it here").press("Enter");
-  await row.getByText("Stays up", { exact: true }).waitFor();
+  await row.getByRole("button", { name: /^Watch .* upgraded$/ }).press("Enter");
+  await lens.locator('[data-control="node:23"]').waitFor({ state: "attached" });
+  await page.keyboard.press("Enter");
+  await row.getByRole("button", { name: /^Down while its Pod restarts/ }).press("Enter");
+  await button(lens, "Try it here").dblclick();
+  await row.getByText("Its budget keeps one Pod ready.").waitFor();
   await assertAccessible(page);
-  await page.reload();
-  await row.getByRole("button", { name: "cart", exact: true }).press("Enter");
-  await button(lens, "Take it back").press("Enter");
-  await row.getByText("Down for about 6 minutes").waitFor();
+  await lens.getByRole("button", { name: /^Undo/ }).click();
+  await row.getByText("Down while its Pod restarts").waitFor();
 });
 
 test("a manifest's workload is repaired from its lane, and meets the same failure", async (t) => {
@@ -89,6 +90,7 @@ test("a manifest's workload is repaired from its lane, and meets the same failur
   await openPasted(page, CART);
   await eventuallyEqual(() => objectCount(page), 3);
   const lens = await show(page, "nodes");
+  await button(lens, "Show the nodes").click();
   await lens.locator('[data-control="fail:0"]').click();
   await outcomeIs(lens, "1 workload down");
   const result = (await openTab(page, "Outcome")).locator(".workload-results li");
@@ -128,6 +130,7 @@ test("assumptions and skipped objects are shown, and outlast Start over and a re
   await openFiles(page, { name: "shop.yaml", mimeType: "text/yaml", buffer: Buffer.from(text) });
   await eventuallyEqual(() => objectCount(page), 3);
   const lens = await show(page, "nodes");
+  await button(lens, "Show the nodes").click();
   await lens.locator('[data-control="fail:0"]').click();
   await lens.getByText("1 assumption").click();
   await lens.getByLabel("Secret default/login exists. Deployment default/cart needs this.").click();
@@ -166,6 +169,7 @@ test("the line below the lanes opens the results of all workloads", async (t) =>
   await openPasted(page, CART);
   await eventuallyEqual(() => objectCount(page), 3);
   const lens = await show(page, "nodes");
+  await button(lens, "Show the nodes").click();
   await lens.locator('[data-control="fail:2"]').click();
   await lens.locator('[data-control="workloads"]').click();
   await lens.locator(".workload-results li", { hasText: "Spared by luck" }).waitFor();

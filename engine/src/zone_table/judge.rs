@@ -4,9 +4,9 @@ use super::row::{Column, Loss, Outcome, Row};
 use super::runs::Disruption;
 use super::summary::Tone;
 use super::{TableError, ZoneTable, rules, runs, upgrade};
-use kubeloupe_core::controllers::internal::kinds::{NODE, POD};
+use kubeloupe_core::controllers::internal::kinds::{DAEMON_SET, JOB, NODE, POD};
 use kubeloupe_core::controllers::node_lifecycle::ZoneKey;
-use kubeloupe_core::controllers::workloads::is_active;
+use kubeloupe_core::controllers::workloads::{controller_of, is_active};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::slices::WorkBudget;
@@ -32,9 +32,9 @@ impl ZoneTable {
             (row.wanted, row.unstarted) = (workload.wanted, Some(workload.cause));
             budget.end_slice().await;
         }
-        add_unknowns(&mut rows, Unknown::of_world(world));
         add_unknowns(&mut rows, Unknown::of_notes(&scenario.notes));
-        if rows.iter().all(is_idle) && self.unread.is_empty() {
+        add_unknowns(&mut rows, Unknown::of_world(world));
+        if rows.iter().all(Row::is_idle) && self.unread.is_empty() {
             return Err(TableError::NoWorkloads);
         } else if self.zones.is_empty() {
             return Err(TableError::NoZones);
@@ -69,7 +69,8 @@ impl ZoneTable {
         }
 
         add_unknowns(&mut rows, reached);
-        rows.retain(|row| !is_idle(row));
+        rows.retain(|row| !row.is_idle());
+        add_idle_rows(&mut rows, world);
         add_webhooks(&mut rows, world);
         for row in &mut rows {
             row.source = origin_of(scenario, &row.object).place;
@@ -81,8 +82,15 @@ impl ZoneTable {
     }
 }
 
-fn is_idle(row: &Row) -> bool {
-    row.wanted == 0 && row.unknown.is_none()
+/// Adds the workloads that have no Pods now, although they do not state zero replicas.
+fn add_idle_rows(rows: &mut Vec<Row>, world: &World) {
+    let kinds = [DAEMON_SET, JOB, ("batch", "CronJob")].into_iter();
+    let kinds = kinds.filter_map(|kind| world.cluster().kind_named(kind));
+    for object in kinds.flat_map(|kind| world.api().of_kind(kind)) {
+        if controller_of(object).is_none() {
+            row_of(rows, ObjectRef::of(world.cluster(), object));
+        }
+    }
 }
 
 /// The worst row has the least key.
@@ -97,7 +105,10 @@ fn place(row: &Row) -> impl Ord + use<> {
         _ => row.zone.outcome,
     };
     (
-        Column::ALL.iter().all(|&column| row.is_auxiliary(column)),
+        (
+            Column::ALL.iter().all(|&column| row.is_auxiliary(column)),
+            row.is_idle(),
+        ),
         match row.upgrade.outcome {
             Outcome::Blocked => zone.min(Outcome::Blocked),
             _ => zone,
@@ -193,7 +204,9 @@ fn add_webhooks(rows: &mut [Row], world: &World) {
 fn add_unknowns(rows: &mut Vec<Row>, unknowns: Vec<Unknown>) {
     for unknown in unknowns {
         let row = row_of(rows, unknown.object);
-        (row.group, row.unknown) = (unknown.group, Some(unknown.reason));
+        if !row.is_invalid() {
+            (row.group, row.unknown) = (unknown.group, Some(unknown.reason));
+        }
     }
 }
 

@@ -187,6 +187,7 @@ impl ZoneTable {
             ZoneUpgrade {
                 result: row.result_id(column),
                 cause: match column {
+                    _ if row.is_idle() => "idle",
                     Column::Zone => row.zone_risk(),
                     Column::Upgrade => row.upgrade_risk(),
                 },

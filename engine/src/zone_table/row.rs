@@ -209,13 +209,35 @@ impl Row {
 
     /// Whether it is a Job, or runs on each node as a DaemonSet or a static Pod does.
     pub(super) fn is_job_or_daemon(&self) -> bool {
-        matches!(self.object.kind.as_str(), "Job" | "Node" | "DaemonSet")
+        matches!(
+            self.object.kind.as_str(),
+            "Job" | "CronJob" | "Node" | "DaemonSet"
+        )
+    }
+
+    /// Whether what is simulated is not what a cluster would run.
+    pub(super) fn is_invalid(&self) -> bool {
+        matches!(
+            self.unknown,
+            Some(
+                UnknownReason::Skipped
+                    | UnknownReason::Refused
+                    | UnknownReason::Duplicate(_)
+                    | UnknownReason::MissingNamespace(_)
+            )
+        )
+    }
+
+    /// Whether it has no Pods, and needs none now.
+    pub(super) fn is_idle(&self) -> bool {
+        self.wanted == 0 && self.unknown.is_none()
     }
 
     /// Whether it is not counted in a column. That holds for a Job or a daemon, unless it is a DaemonSet that runs in
     /// only one zone, or it blocks the upgrade.
     pub(super) fn is_auxiliary(&self, column: Column) -> bool {
         self.is_job_or_daemon()
+            && !self.is_invalid()
             && match column {
                 Column::Zone => self.object.kind != "DaemonSet" || !self.zone.loses_all_pods(),
                 Column::Upgrade => self.upgrade.outcome != Outcome::Blocked,
@@ -287,6 +309,7 @@ impl Row {
             &self.unknown,
             simulated.or(is_undisturbed.then_some(Outcome::Safe)),
         ) {
+            _ if self.is_invalid() => Outcome::Unknown,
             (Some(UnknownReason::OperatorPods | UnknownReason::Incomplete), _) => Outcome::Unknown,
             (Some(UnknownReason::Unsimulated(_)), _)
                 if !self.is_tied_to_zone || column == Column::Upgrade =>

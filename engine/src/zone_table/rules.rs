@@ -3,6 +3,7 @@
 use super::autoscaler::Autoscaler;
 use super::patch::{NoPatch, workload};
 use super::row::{Row, RowBudget};
+use kubeloupe_core::controllers::eviction::Budget;
 use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::ObjectKey;
 use kubeloupe_core::scheduler::{SpreadQuestion, ZoneSpread};
@@ -29,6 +30,9 @@ pub(super) fn add(rows: &mut [Row], world: &World, scenario: &Scenario, zone_cou
         Autoscaler::all(world, scenario.epoch),
         world.clone().budgets(None),
     );
+    for row in rows.iter_mut() {
+        row.autoscaler = autoscalers.iter().find(|one| one.scales(&row.object)).cloned();
+    }
     let mut questions = Vec::new();
     for index in 0..rows.len() {
         let members = Vec::from_iter(judged_together(rows, &specs, index, world).map(|member| &rows[member]));
@@ -37,25 +41,13 @@ pub(super) fn add(rows: &mut [Row], world: &World, scenario: &Scenario, zone_cou
             _ => Vec::from_iter(members.iter().flat_map(|member| member.pods.iter().copied())),
         };
         let together = Vec::from_iter(members.iter().map(|member| member.object.clone()));
-        let row = &mut rows[index];
-        row.together = together;
-        row.autoscaler = autoscalers.iter().find(|one| one.scales(&row.object)).cloned();
-        row.no_replica = NoPatch::of(row, world, &specs[index]);
-        for budget in budgets
+        let own = budgets
             .iter()
-            .filter(|budget| row.ties.budgets.contains(&budget.status.key))
-        {
-            let (status, healthy) = (budget.status, budget.healthy_pods.iter());
-            let others = healthy.filter(|pod| !pods.contains(pod)).count();
-            row.budgets
-                .extend(world.api().get(&status.key).map(|object| RowBudget {
-                    object: ObjectRef::of(world.cluster(), object),
-                    status,
-                    spec: world.fields(object)["spec"].take(),
-                    kept: status.desired_healthy.saturating_sub(others),
-                    is_controlled: controller_of(object).is_some(),
-                }));
-        }
+            .filter(|budget| rows[index].ties.budgets.contains(&budget.status.key));
+        let own = Vec::from_iter(own.filter_map(|budget| row_budget(budget, &pods, rows, world)));
+        let row = &mut rows[index];
+        (row.together, row.budgets) = (together, own);
+        row.no_replica = NoPatch::of(row, world, &specs[index]);
         add_assumed_nodes(row, &scenario.notes);
         questions.push(SpreadQuestion {
             pods,
@@ -94,6 +86,33 @@ pub(super) fn add(rows: &mut [Row], world: &World, scenario: &Scenario, zone_cou
             _ => ZoneSpread::enough_pods(question.max, zone_count.max(2), 1).max(question.count),
         };
     }
+}
+
+/// What a budget does for the workload with these `pods`.
+fn row_budget(budget: &Budget, pods: &[ObjectKey], rows: &[Row], world: &World) -> Option<RowBudget> {
+    let (status, object) = (budget.status, world.api().get(&budget.status.key)?);
+    let spec = world.fields(object)["spec"].take();
+    let mut others = budget
+        .healthy_pods
+        .iter()
+        .filter(|pod| !pods.contains(pod))
+        .count();
+    for row in rows.iter().filter(|row| row.ties.budgets.contains(&status.key)) {
+        // The Pods that an autoscaler adds to another workload can meet the budget too.
+        if let Some(autoscaler) = &row.autoscaler
+            && !pods.contains(&row.pods[0])
+            && !spec["maxUnavailable"].is_number()
+        {
+            others = others.saturating_add(autoscaler.max.saturating_sub(row.wanted));
+        }
+    }
+    Some(RowBudget {
+        object: ObjectRef::of(world.cluster(), object),
+        status,
+        spec,
+        kept: status.desired_healthy.saturating_sub(others),
+        is_controlled: controller_of(object).is_some(),
+    })
 }
 
 /// The number of Pods from which it can be scaled down in any order. A StatefulSet keeps its first Pods, and zonal disks

@@ -85,6 +85,14 @@ impl Row {
     /// `count` is the number of workloads that the sentences are about.
     pub fn cell(&self, column: Column, count: usize, lang: Lang) -> Cell {
         let (result, mut sentences, remedy) = match column {
+            _ if self.is_idle() => {
+                let cause = tr!(lang, zones_idle_cause).to_owned();
+                (
+                    tr!(lang, zones_idle_result).to_owned(),
+                    vec![cause],
+                    String::new(),
+                )
+            }
             Column::Zone => (
                 self.zone_result(count, lang),
                 self.zone_cause(count, lang),
@@ -312,7 +320,7 @@ impl ZoneTable {
         }
         sentences.push(tr!(lang, zones_scope).to_owned());
 
-        let kinds = [DEPLOYMENT, STATEFUL_SET, ("batch", "CronJob")].into_iter();
+        let kinds = [DEPLOYMENT, STATEFUL_SET].into_iter();
         let workloads = kinds
             .filter_map(|kind| cluster.kind_named(kind))
             .flat_map(|kind| self.world.api().of_kind(kind));

@@ -186,6 +186,7 @@ impl Row {
             (Outcome::NeverStarted, _) => "start",
             _ if self.is_auxiliary(Column::Zone) => return String::new(),
             (Outcome::Unknown, Some(UnknownReason::MissingVolume(_))) => "missing-claim",
+            (Outcome::Unknown, Some(UnknownReason::Refused)) => "skipped",
             (Outcome::Unknown, _) => self.zone_risk(),
             _ if goes_down && self.is_tied_to_zone => "disk",
             _ if self.unstarted.is_some() => "start",

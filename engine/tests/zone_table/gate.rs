@@ -113,5 +113,48 @@ fn report_has_sources_and_diffs_and_counts_its_assumptions() {
         offers: vec![Column::ALL.map(offer)],
         ..ReportOptions::default()
     };
-    expect_test::expect![[r#""#]].assert_eq(&table.text(&options, En));
+    expect_test::expect![[r#"
+        The only workload can go down when a zone fails
+        1 goes down during an upgrade.
+
+        web (Deployment, 1 Pod)
+          shop/templates/web.yaml
+          A zone fails: Down for about 6 minutes
+            Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min.
+            If it can run twice, add a replica in another zone.
+            Simulated result: Stays up. A further Pod needs room. The change starts a rollout. A strict spread can leave Pods Pending when a zone is full. If web can run twice, change this:
+              - replicas: 1
+              + replicas: 2
+              + topologySpreadConstraints:
+              + - maxSkew: 1
+              +   topologyKey: topology.kubernetes.io/zone
+              +   whenUnsatisfiable: DoNotSchedule
+              +   nodeTaintsPolicy: Honor
+              +   matchLabelKeys:
+              +   - pod-template-hash
+              +   labelSelector:
+              +     matchLabels:
+              +       app: web
+              kubectl patch deployment web -n default --type merge -p '{"spec":{"replicas":2,"template":{"spec":{"topologySpreadConstraints":[{"labelSelector":{"matchLabels":{"app":"web"}},"matchLabelKeys":["pod-template-hash"],"maxSkew":1,"nodeTaintsPolicy":"Honor","topologyKey":"topology.kubernetes.io/zone","whenUnsatisfiable":"DoNotSchedule"}]}}}}'
+          Nodes are upgraded: Down while its Pod restarts
+            It has only one Pod.
+            If two copies can run at once, add a replica and a budget.
+            Simulated upgrade: Stays up. A further Pod needs room. A drain waits for each replacement to become ready, so an upgrade can take longer. If web can run twice, change this:
+              - replicas: 1
+              + replicas: 2
+              + ---
+              + apiVersion: policy/v1
+              + kind: PodDisruptionBudget
+              + metadata:
+              +   name: web
+              +   namespace: default
+              + spec:
+              +   maxUnavailable: 1
+              +   selector:
+              +     matchLabels:
+              +       app: web
+              kubectl patch deployment web -n default --type merge -p '{"spec":{"replicas":2}}'
+              kubectl create pdb web -n default --selector app=web --max-unavailable 1
+
+        The results rest on 4 assumptions. To list them, add `--assumptions`."#]].assert_eq(&table.text(&options, En));
 }

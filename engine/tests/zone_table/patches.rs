@@ -43,7 +43,7 @@ fn patch_changes_the_autoscaler_and_keeps_other_constraints() {
         .map(|command| command.as_str().unwrap().to_owned());
     assert_eq!(
         scaled,
-        r#"kubectl patch hpa web -n default --type merge -p '{"spec":{"minReplicas":3}}'"#
+        r#"kubectl patch hpa web --type merge -p '{"spec":{"minReplicas":3}}'"#
     );
     assert!(
         changed.contains("kubernetes.io/hostname")

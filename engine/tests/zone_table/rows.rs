@@ -47,7 +47,7 @@ fn each_workload_gets_its_worst_zone_and_the_worst_comes_first() {
     );
     assert_eq!(
         report["summary"],
-        "4 of 9 workloads can go down when a zone fails. 1 never started. 1 cannot be judged from the input. 1 stays up only in this placement. 1 stays up with fewer Pods."
+        "4 of 9 workloads can go down when a zone fails. 1 never started. 1 cannot be judged from the input. 1 stays up only in this placement. 1 stays up with fewer Pods. 4 go down during an upgrade. 3 survive an upgrade only in this placement."
     );
     let singles = &table.groups(En)[1];
     assert_eq!(
@@ -389,4 +389,40 @@ fn remedy_names_the_obstacle() {
             "{report:#}"
         );
     }
+}
+
+#[test]
+fn workload_has_a_row_unless_it_states_zero_replicas() {
+    let template = workload("Deployment", "report", 1, "restartPolicy: Never")["spec"]["template"].take();
+    let cron = json!({
+        "apiVersion": "batch/v1", "kind": "CronJob", "metadata": { "name": "report" },
+        "spec": { "schedule": "0 3 * * *", "jobTemplate": { "spec": { "template": template } } },
+    });
+    let report = report(
+        &table(&[
+            cron,
+            workload(
+                "DaemonSet",
+                "agent",
+                0,
+                "nodeSelector: {kubernetes.io/os: windows}",
+            ),
+            workload("Deployment", "off", 0, ""),
+            workload("Deployment", "twice", 3, &spread("twice", HONORED)),
+            workload("Deployment", "twice", 1, ""),
+        ]),
+        false,
+    );
+    assert_rows(
+        &report,
+        &[
+            ["twice", "unknown", "duplicate"],
+            ["report", "unknown", "idle"],
+            ["agent", "unknown", "idle"],
+        ],
+    );
+    assert_eq!(
+        ["twice", "report", "agent"].map(|name| meets(entry(&report, name), "unsafe")),
+        [true, false, false]
+    );
 }

@@ -53,7 +53,7 @@ fn workloads_behind_one_service_and_budget_are_judged_together() {
         panic!("{report:#}")
     };
     assert_eq!(
-        [&group.subject, &group.cells[0].result, &group.cells[0].cause],
+        [&group.subject, &group.cells[0].result, &group.cells[0].reason],
         [
             "3 StatefulSets, 1 Service",
             "Stays at 2 of 3",

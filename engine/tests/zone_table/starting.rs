@@ -27,10 +27,10 @@ fn workload_that_a_cluster_refuses_is_never_safe() {
         include_str!("../../../tests/zone-table/cannot-start.yaml"),
         expect![[r#"
             Deployment small/overquota (interrupted): Down for about 23 minutes. All its Pods are in one zone. Only 1 of 3 Pods started. ResourceQuota q has no room for another Pod.
+            Deployment misc/badkey (unready): Never started. The key ConfigMap conf/hostname is missing.
             Deployment needs/norequests (unready): Never started. Its Pods lack a request or a limit that ResourceQuota q requires.
             Deployment psa/psa (unready): Never started. Pod Security refuses its Pods at the level restricted.
             Deployment range/overrange (unready): Never started. Its Pods do not fit a LimitRange, and are refused.
-            Deployment misc/badkey (unready): Never started. The key ConfigMap conf/hostname is missing.
             Deployment misc/nomount (unknown): Cannot tell. It has a mistake, so it is not simulated.
             Deployment misc/portname (unknown): Cannot tell. It has a mistake, so it is not simulated.
             Deployment misc/reqlimit (unknown): Cannot tell. It has a mistake, so it is not simulated.
@@ -44,10 +44,10 @@ fn quota_stops_charging_a_lost_pod_except_in_its_object_count() {
     check(
         include_str!("../../../tests/zone-table/quota.yaml"),
         expect![[r#"
-        Deployment qc/qcount (degraded): Stays at 2 of 3. A ResourceQuota still counts the lost Pod, so a replacement is refused.
-        Deployment qa/qpods (stayed-up): Stays up. A rule keeps its Pods in more than one zone.
-        Deployment qb/qcpu (stayed-up): Stays up. A rule keeps its Pods in more than one zone.
-    "#]],
+            Deployment qc/qcount (degraded): Stays at 2 of 3. A ResourceQuota still counts the lost Pod, so a replacement is refused.
+            Deployment qa/qpods (stayed-up): Stays up. A rule keeps its Pods in more than one zone. At the lowest, 2 of 3 Pods work.
+            Deployment qb/qcpu (stayed-up): Stays up. A rule keeps its Pods in more than one zone. At the lowest, 2 of 3 Pods work.
+        "#]],
     );
 }
 
@@ -66,7 +66,7 @@ fn volumes_of_known_provisioners_span_zones() {
     check(
         include_str!("../../../tests/zone-table/spanning-storage.yaml"),
         expect![[r#"
-            Deployment default/named (down): Down until the zone returns. Its only Pod and its disk are in one zone.
+            Deployment default/named (down): Down until the zone returns. Its only Pod and its disk are in one zone. That disk is only assumed to be zonal, because its StorageClass is unknown.
             Deployment default/regional (down): Down until the zone returns. Its only Pod is in one zone. Its volume is still attached to a failed node.
             Deployment default/zrs (down): Down until the zone returns. Its only Pod is in one zone. Its volume is still attached to a failed node.
             Deployment default/efs (interrupted): Down for about 6 minutes. Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min.
@@ -82,7 +82,7 @@ fn slow_start_is_named_beside_the_toleration() {
         &manifests.replace("initialDelaySeconds: 300", "initialDelaySeconds: 180"),
         expect![[r#"
             Deployment default/login (interrupted): Down for about 9 minutes. Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min. A replacement takes about 3 minutes to start.
-            Deployment default/web (stayed-up): Stays up in this placement. No rule keeps its Pods in different zones.
+            Deployment default/web (stayed-up): Stays up in this placement. No rule keeps its Pods in different zones. At the lowest, 1 of 2 Pods work.
         "#]],
     );
 }

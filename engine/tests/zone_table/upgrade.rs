@@ -57,7 +57,15 @@ fn only_a_budget_that_keeps_a_pod_is_green_and_a_blocked_node_hides_nothing() {
             upgrade["message"]
         )
     });
-    expect![[r#""#]].assert_eq(&rows.concat());
+    expect![[r#"
+        blocked "blocked" "strict-budget" true: "Blocks the upgrade. Its budget allows no eviction. PodDisruptionBudget blocked needs 12 ready Pods, and has 12."
+        single "interrupted" "only-pod" true: "Down while its Pod restarts. It has only one Pod."
+        lucky "stayed-up" "no-budget" true: "Stays up in this placement. No budget keeps one of its Pods ready. At the lowest, 2 of 3 Pods work."
+        weak "stayed-up" "weak-budget" true: "Stays up in this placement. Its budget lets all its Pods be evicted at once. At the lowest, 1 of 2 Pods work."
+        left "stayed-up" "weak-budget" true: "Stays up in this placement. Its budget lets all its Pods be evicted at once. At the lowest, 1 of 2 Pods work."
+        kept "stayed-up" "budget" false: "Stays up. Its budget keeps 2 Pods ready. At the lowest, 2 of 3 Pods work."
+        agent "stayed-up" "daemon" false: "Replaced with the nodes. A drain leaves its Pods alone."
+    "#]].assert_eq(&rows.concat());
     assert!(
         report["summary"]
             .as_str()
@@ -95,7 +103,35 @@ fn patch_adds_or_repairs_a_budget() {
             output.extend(line.as_str().map(|line| format!("  {line}\n")));
         }
     }
-    expect![[r#""#]].assert_eq(&output);
+    expect![[r#"
+        Deployment 1 : "interrupted" to "stayed-up"
+          If web can run twice, change this:
+          A further Pod needs room. A drain waits for each replacement to become ready, so an upgrade can take longer.
+          kubectl patch deployment web -n default --type merge -p '{"spec":{"replicas":2}}'
+          kubectl create pdb web -n default --selector app=web --max-unavailable 1
+        Deployment 1 minAvailable: 1: "blocked" to "stayed-up"
+          If web can run twice, change this:
+          A further Pod needs room. A drain waits for each replacement to become ready, so an upgrade can take longer.
+          kubectl patch deployment web -n default --type merge -p '{"spec":{"replicas":2}}'
+        Deployment 2 minAvailable: 2: "blocked" to "stayed-up"
+          If one Pod is enough for web, change this:
+          A drain waits for each replacement to become ready, so an upgrade can take longer.
+          kubectl patch pdb web --type merge -p '{"spec":{"maxUnavailable":1,"minAvailable":null}}'
+        StatefulSet 3 : "stayed-up" to "stayed-up"
+          If 2 Pods are enough for web, change this:
+          A drain waits for each replacement to become ready, so an upgrade can take longer.
+          kubectl create pdb web -n default --selector app=web --max-unavailable 1
+        StatefulSet 3 maxUnavailable: 0: "blocked" to "stayed-up"
+          If 2 Pods are enough for web, change this:
+          A drain waits for each replacement to become ready, so an upgrade can take longer.
+          kubectl patch pdb web --type merge -p '{"spec":{"maxUnavailable":1,"minAvailable":null}}'
+        StatefulSet 1 minAvailable: 1: "blocked" to "interrupted"
+          If web can be down while its Pod restarts, change this:
+          Any drain of its node then interrupts it.
+          kubectl patch pdb web --type merge -p '{"spec":{"maxUnavailable":1,"minAvailable":null}}'
+        StatefulSet 1 : "interrupted" to null
+          No further replica is offered for a StatefulSet. It helps only if the program replicates its data, and existing disks cannot change zones.
+    "#]].assert_eq(&output);
 }
 
 #[test]
@@ -104,4 +140,33 @@ fn budget_whose_api_version_is_not_served_protects_nothing() {
     old["apiVersion"] = "policy/v1beta1".into();
     let report = report(&table(&[workload("Deployment", "web", 2, ""), old]), false);
     assert_eq!(entry(&report, "web")["upgrade"]["cause"], "no-budget");
+}
+
+#[test]
+fn budget_finds_a_workload_that_states_no_namespace() {
+    let (mut web, mut strict) = (
+        workload("Deployment", "web", 2, ""),
+        budget("web", "minAvailable: 2"),
+    );
+    web["metadata"].as_object_mut().unwrap().remove("namespace");
+    strict["metadata"]["namespace"] = "shop".into();
+    assert_eq!(
+        entry(&report(&table(&[web, strict]), false), "web")["upgrade"]["result"],
+        "blocked"
+    );
+}
+
+#[test]
+fn shared_minimum_keeps_nothing_if_an_autoscaler_can_meet_it_elsewhere() {
+    let mut shared = budget("shared", "minAvailable: 4");
+    shared["spec"]["selector"] = yaml("{matchExpressions: [{key: app, operator: Exists}]}");
+    for (max, cause) in [(3, "budget"), (4, "weak-budget")] {
+        let [web, api] =
+            [("web", 2), ("api", 3)].map(|(name, count)| workload("Deployment", name, count, ""));
+        let report = report(
+            &table(&[web, api, shared.clone(), autoscaler("api", 3, max)]),
+            false,
+        );
+        assert_eq!(entry(&report, "web")["upgrade"]["cause"], cause);
+    }
 }

@@ -58,8 +58,8 @@ zones_count = { $result ->
        *[other] { $count } lack Pods after an upgrade.
         }
     [upgrade-unprotected] { $count ->
-        [1] 1 has no budget that protects it during an upgrade.
-       *[other] { $count } have no budget that protects them during an upgrade.
+        [1] 1 survives an upgrade only in this placement.
+       *[other] { $count } survive an upgrade only in this placement.
         }
     [never-started] { $count } never started.
     [unknown] { $count } cannot be judged from the input.
@@ -238,6 +238,7 @@ zones_remedy = { $remedy ->
     [spread-minimum] Require a spread over zones, and raise the autoscaler's minimum to { $enough }.
     [below-budget] Spread its Pods over more zones, or add replicas.
     [webhook] Make the webhook's own Pods survive a zone failure, or set its failurePolicy to Ignore.
+    [missing-namespace] Assume the Namespace again, or add its manifest.
     [duplicate] Check one environment at a time, or remove one of the definitions.
     [rollout] Add pod-template-hash to the matchLabelKeys of the constraint.
     [affinity] Make the affinity a preference, and require a spread over zones.
@@ -272,6 +273,8 @@ zones_zonal_disks = A ReadWriteOnce volume whose provisioner is unknown is assum
 zones_upgrade_method = An upgrade adds a replacement for one node at a time, drains that node, and waits for the evicted Pods to be replaced. A node that cannot be drained stays cordoned.
 zones_at_minimum = An autoscaled workload is judged at its minimum, with at least one Pod.
 zones_scope = The results count working Pods. They say nothing about traffic, quorum or the spare room in the real cluster.
+zones_idle_result = No Pods now
+zones_idle_cause = Only Pods that run are judged.
 zones_idle = { $more ->
     [0] These have no Pods now, and are left out: { $names }.
    *[other] These have no Pods now, and are left out: { $names } and { $more } more.
@@ -303,7 +306,7 @@ zones_patch_pods = { $count ->
    *[other] { $count } further Pods need room.
     }
 zones_patch_rollout = The change starts a rollout. A strict spread can leave Pods Pending when a zone is full.
-zones_patch_slower = A drain waits for each replacement to become ready, so an upgrade can take longer.
+zones_patch_slower = During an upgrade, one Pod at a time is missing, and each drain waits for its replacement.
 zones_patch_outage = Any drain of its node then interrupts it.
 zones_patch_result = { $column ->
     [upgrade] Simulated upgrade: { $result }.

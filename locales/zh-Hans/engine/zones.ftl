@@ -28,7 +28,7 @@ zones_count = { $result ->
     [below-budget] { $count } 个可能低于其预算。
     [upgrade-down] 升级期间 { $count } 个会中断。
     [upgrade-short] 升级之后 { $count } 个缺少 Pod。
-    [upgrade-unprotected] 升级期间 { $count } 个没有预算保护。
+    [upgrade-unprotected] { $count } 个仅在当前分布下能承受升级。
     [never-started] { $count } 个从未启动。
     [unknown] { $count } 个无法判断。
     [unprotected] { $count } 个仅在当前分布下不会中断。
@@ -128,6 +128,7 @@ zones_remedy = { $remedy ->
     [spread-minimum] 请要求 Pod 跨可用区分布，并把自动扩缩器的下限提高到 { $enough }。
     [below-budget] 请把 Pod 分布到更多可用区，或增加副本。
     [webhook] 请让 Webhook 自己的 Pod 能承受可用区故障，或把它的 failurePolicy 设为 Ignore。
+    [missing-namespace] 请重新假定该 Namespace 存在，或添加它的清单。
     [duplicate] 请每次只检查一个环境，或删除其中一份定义。
     [rollout] 请在约束的 matchLabelKeys 中加入 pod-template-hash。
     [affinity] 请把亲和性改为偏好，并要求 Pod 跨可用区分布。
@@ -159,6 +160,8 @@ zones_zonal_disks = 对于制备器未知的 ReadWriteOnce 卷，这里假定它
 zones_upgrade_method = 升级时每次为一个节点添加替代节点，腾空该节点，并等待被驱逐的 Pod 得到替换。无法腾空的节点保持封锁状态。
 zones_at_minimum = 自动扩缩的工作负载按其下限判断，且至少有一个 Pod。
 zones_scope = 这些结果只统计正常工作的 Pod，不涉及流量、法定人数或真实集群的余量。
+zones_idle_result = 目前没有 Pod
+zones_idle_cause = 只判断正在运行的 Pod。
 zones_idle = { $more ->
     [0] 以下对象目前没有 Pod，因此未列出：{ $names }。
    *[other] 以下对象目前没有 Pod，因此未列出：{ $names } 及另外 { $more } 个。
@@ -184,7 +187,7 @@ zones_patch_condition = { $form ->
     }
 zones_patch_pods = 新增的 { $count } 个 Pod 需要集群有余量。
 zones_patch_rollout = 这项修改会触发上线。某个可用区已满时，严格的分布约束可能让 Pod 一直 Pending。
-zones_patch_slower = 腾空节点时要等待每个替代的 Pod 就绪，因此升级可能更慢。
+zones_patch_slower = 升级期间每次会缺少一个 Pod，而且每次腾空都要等待它的替代者。
 zones_patch_outage = 此后每次腾空它所在的节点都会使它中断。
 zones_patch_result = { $column ->
     [upgrade] 应用补丁后的升级模拟结果：{ $result }。

@@ -51,7 +51,7 @@ test("the guide's task for operators finds the data loss, and a deletion without
   assert.match(follow(t, "docs/operate.md").stdout, /Verdict: Harmful.*exit code 1\n.*Verdict: No harm found/s);
 });
 
-test("the guide's check of a chart fails until it has a second replica and the spread", () => {
+test("the guide's check of a chart fails until it has a second replica, the spread and the budget", () => {
   const blocks = codeBlocks("docs/chart.md");
   const texts = (language) => blocks.filter((block) => block.language === language).map(({ text }) => text);
   const [, command] = texts("sh")[1].trim().split("| kubeloupe ");
@@ -69,12 +69,15 @@ spec:
 ${fields}
       containers: [{ name: shop, image: nginx }]
 `;
-  const codes = [deployment(1, ""), deployment(2, ""), deployment(2, spread)].map((input, index) => {
+  const budget = texts("yaml")[1]
+    .replace(/{{ .*}}/, "shop")
+    .replace(/{{.*}}/, "app: shop");
+  const codes = [deployment(1, ""), deployment(2, ""), `${deployment(2, spread)}---\n${budget}`].map((input, index) => {
     const { status, stdout } = spawnSync(process.execPath, [program, ...command.split(" ")], {
       input,
       encoding: "utf8",
     });
-    assert.ok(stdout.includes(texts("text")[index]), stdout);
+    for (const line of texts("text")[index].trim().split("\n")) assert.ok(stdout.includes(`  ${line}\n`), stdout);
     return status;
   });
   assert.deepEqual(codes, [1, 1, 0]);

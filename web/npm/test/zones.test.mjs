@@ -1,4 +1,7 @@
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import { zones } from "kubeloupe";
 import { kubeloupe } from "./helpers/cli.mjs";
@@ -34,10 +37,29 @@ test("--fail-on sets the exit code, unless the workload is accepted", async () =
     ["unsafe --no-assume", 1],
     ["unsafe --accept deployment/shop/cart", 0],
     ["unsafe --accept other", 1],
+    ["upgrade", 1],
     ["unsave", 2],
   ]) {
     assert.equal((await run("--fail-on", ...flags.split(" "))).code, expected, flags);
   }
+});
+
+test("--baseline lets an unchanged workload pass, also after PowerShell has saved it", async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "baseline-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, "baseline.json");
+  const gated = () => run("--fail-on", "unsafe,upgrade", "--baseline", file);
+  const report = (await run("--json")).stdout;
+  for (const bytes of [report, Buffer.from(`\ufeff${report.replaceAll("\n", "\r\n")}`, "utf16le")]) {
+    writeFileSync(file, bytes);
+    const { code, stdout } = await gated();
+    assert.deepEqual([code, stdout.includes("cart [unchanged]")], [0, true]);
+  }
+  assert.equal((await run("--baseline", file)).code, 2);
+  writeFileSync(file, report.replace("shop/cart", "shop/other"));
+  assert.equal((await gated()).code, 1);
+  writeFileSync(file, (await run()).stdout);
+  assert.equal((await gated()).code, 2);
 });
 
 test("input without a workload is an error", async () => {

@@ -4,11 +4,11 @@
 //! A budget's status is computed when it is needed, so it never lags behind the pods.
 
 use super::BUDGET;
-use crate::Map;
 use crate::controllers::reconcile::kinds::{DAEMON_SET, DEPLOYMENT, JOB, NODE, POD};
 use crate::controllers::reconcile::{ReconcileContext, json_array, placement, pods};
 use crate::controllers::workloads::controller_of;
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase};
+use crate::{Map, Set};
 use alloc::vec::Vec;
 use serde_json::Value;
 
@@ -153,8 +153,15 @@ pub(crate) fn evaluate(cx: &mut ReconcileContext<'_>, budget: &Object) -> Budget
     let (mut healthy_pods, mut unready_pods) = (Vec::new(), Vec::new());
     let mut scales: Map<Name, usize> = Map::default();
     let (mut pod_count, mut has_failed, mut is_estimated) = (0, false, false);
+    // A drain asks this for every attempt, so the loop reads no JSON for most pods.
+    let selector = placement::label_selector(cx, &spec["selector"], &spec["selector"]["matchLabels"]);
+    let mut controllers = Set::default();
     for pod in cx.list(POD, Some(budget.meta.namespace)) {
-        if !placement::selects(cx, &spec["selector"], pod) {
+        let is_selected = match &selector {
+            Some(selector) => selector.matches(&pod.meta.labels),
+            None => placement::selects(cx, &spec["selector"], pod),
+        };
+        if !is_selected {
             continue;
         }
         pod_count += 1;
@@ -163,7 +170,7 @@ pub(crate) fn evaluate(cx: &mut ReconcileContext<'_>, budget: &Object) -> Budget
         } else if crate::controllers::workloads::is_active(pod) {
             unready_pods.push(pod.key());
         }
-        if needs_scale && controller_of(pod).is_some() {
+        if needs_scale && controller_of(pod).is_some_and(|owner| controllers.insert(owner.uid)) {
             match scale_of_controller(cx, pod) {
                 Scale::Known(uid, replicas) => drop(scales.insert(uid, replicas)),
                 Scale::None => has_failed = true,

@@ -23,7 +23,7 @@ pub(super) fn namespace_of(manifest: &Value) -> &str {
 pub(super) struct Scopes {
     /// Whether each custom kind is namespaced, by its group and name.
     custom: BTreeMap<[String; 2], bool>,
-    /// The only namespace that the workloads and the Namespace objects name, or else `default`.
+    /// The only namespace that the workloads, their budgets and autoscalers, and the Namespace objects name, or else `default`.
     pub(super) own_namespace: String,
 }
 
@@ -46,6 +46,12 @@ impl Scopes {
         let names = objects.map(|object| match pod_template(object) {
             Some(_) => namespace_of(object),
             None if object["kind"] == "Namespace" => name_of(object),
+            // These work only beside their workload.
+            None if object["kind"] == "PodDisruptionBudget"
+                || object["spec"]["scaleTargetRef"].is_object() =>
+            {
+                namespace_of(object)
+            }
             None => "",
         });
         let names =

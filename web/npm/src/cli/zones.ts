@@ -7,7 +7,7 @@ import { Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
 import { OUTPUT_OPTIONS, outputFormat, printReport } from "./output.js";
 import { followed } from "./progress.js";
-import { findFiles, readFile, readSource, type Source } from "./sources.js";
+import { findManifests, readFile, readSource, type Source } from "./sources.js";
 import type { Terminal } from "./terminal.js";
 import { VERSION_OPTIONS, versionWords } from "./version.js";
 
@@ -38,7 +38,7 @@ export const ZONE_FILES: ZoneSource = {
     if (paths.length === 0) {
       throw new Failure(tr("cli_missing_manifests"), tr("cli_pipe_manifests"));
     }
-    const files = await findFiles(paths);
+    const files = await findManifests(paths);
     const sources: Source[] = [];
     for (const source of files.sources) sources.push(await readFile(source));
     return { ...files, sources };
