@@ -134,6 +134,7 @@ async function measureFailure(page) {
   await openPasted(page, readFileSync(new URL("application.json", import.meta.url), "utf8"));
   await eventuallyEqual(() => objectCount(page), 66);
   await measureTable(page);
+  await page.getByRole("button", { name: "Show the nodes" }).click();
   await page.waitForTimeout(2000);
   await page.evaluate((shown) => {
     const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
