@@ -102,7 +102,7 @@ impl World {
             drain.advance(&mut cx, skip_wait_s, controllers.drains.was_cordoned[index]);
             None
         } else {
-            drain.evict(&mut cx, key)
+            drain.evict(&mut cx, key, &mut controllers.drains.known_budgets)
         };
         let (plan, node) = (cx.plan, self.api.get(&node).cloned());
         match answer.filter(|answer| answer.outcome != EvictionOutcome::Deleted) {

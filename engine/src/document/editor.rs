@@ -3,6 +3,7 @@
 use super::history::MAX_STEPS;
 use super::{ChangeName, Document, Operation, RunMoment, UndoHistory, UserAction};
 use kubeloupe_core::object::Duration;
+use kubeloupe_core::object::Time;
 use std::collections::BTreeMap;
 use std::ops::RangeBounds;
 
@@ -86,16 +87,22 @@ impl<S: Clone> Editor<S> {
         }
     }
 
-    /// Adds actions at their own times, as one change that plays from the first.
-    pub fn act_in_turn(&mut self, actions: &[UserAction]) {
-        let Some((first, later)) = actions.split_first() else {
-            return;
-        };
-        self.act_at(first.moment(), first.operation.clone());
-        self.repeated_from = None;
-        for action in later {
-            self.document.act(action.moment(), action.operation.clone());
-        }
+    /// Adds actions at their own times, as one change. Playback starts after the last of them that is due at `shown`.
+    pub fn act_in_turn(&mut self, actions: &[UserAction], shown: Time) {
+        let mut first = None;
+        self.edit(ChangeName::Action, 0, |document| {
+            for action in actions {
+                let index = document.act(action.moment(), action.operation.clone());
+                if action.time() <= shown {
+                    first = Some(RunMoment {
+                        action_count: Some(index + 1),
+                        ..RunMoment::at(action.time())
+                    });
+                }
+            }
+        });
+        self.moment = first.unwrap_or(self.moment);
+        self.note_change(self.moment);
     }
 
     /// Makes playback start after the action with this index, which the latest change has rewritten.
@@ -346,7 +353,6 @@ fn change_name(operation: &Operation) -> ChangeName {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kubeloupe_core::object::Time;
     use serde_json::json;
 
     fn scale(replicas: u32) -> Operation {

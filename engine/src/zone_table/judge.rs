@@ -62,9 +62,9 @@ impl ZoneTable {
         .await;
         reached.extend(run.survival.reached().cloned());
         record(&mut rows[..followed], Column::Upgrade, "", &mut run);
-        for (index, hold) in done.holds.into_iter().filter(|hold| hold.0 < followed) {
+        for (index, hold, start) in done.holds.into_iter().rev().filter(|hold| hold.0 < followed) {
             for member in members(&rows, index) {
-                rows[member].hold.get_or_insert_with(|| hold.clone());
+                (rows[member].hold, rows[member].upgrade.start) = (Some(hold.clone()), start);
             }
         }
 
@@ -152,6 +152,14 @@ fn record(rows: &mut [Row], column: Column, zone: &str, run: &mut Disruption) {
             down_for: verdict.down_for(),
             is_below_budget,
         };
+        let first = verdict
+            .workload
+            .samples
+            .iter()
+            .find(|sample| sample.state.working == lowest);
+        if let (Column::Upgrade, Some(first)) = (column, first) {
+            finding.start = first.time;
+        }
         finding.lowest = finding.lowest.min(lowest);
         finding.needs_replacement |= loss.working > lowest;
         finding.worst = finding

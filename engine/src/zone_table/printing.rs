@@ -3,7 +3,7 @@
 use super::ZoneTable;
 use super::report::ReportOptions;
 use super::row::Column;
-use super::summary::join;
+use super::summary::{Group, join};
 use kubeloupe_formats::forecast::internal::{escape_markdown, sanitize};
 use kubeloupe_formats::text::Lang;
 
@@ -26,6 +26,18 @@ impl ZoneTable {
             }
             Err(reason) => Some((reason.describe(lang)?, Vec::new())),
         }
+    }
+
+    /// The places of a group's manifests. One template can have several.
+    fn sources(&self, group: &Group) -> Vec<&str> {
+        let mut sources = Vec::from_iter(
+            group
+                .rows
+                .iter()
+                .filter_map(|row| self.rows[row.0].source.as_deref()),
+        );
+        sources.dedup();
+        sources
     }
 
     /// A row's name, followed by what the gate makes of it.
@@ -68,11 +80,7 @@ impl ZoneTable {
                 String::new(),
                 tr!(lang, zones_named, names = names, subject = group.subject),
             ]);
-            let sources = group
-                .rows
-                .iter()
-                .filter_map(|row| self.rows[row.0].source.as_ref());
-            lines.extend(sources.map(|source| format!("  {source}")));
+            lines.extend(self.sources(&group).iter().map(|source| format!("  {source}")));
             for (column, cell) in Column::ALL.into_iter().zip(group.cells) {
                 lines.push(format!(
                     "  {}",
@@ -123,11 +131,7 @@ impl ZoneTable {
                 names = names,
                 subject = plain_text(&group.subject)
             );
-            for source in group
-                .rows
-                .iter()
-                .filter_map(|row| self.rows[row.0].source.as_ref())
-            {
+            for source in self.sources(&group) {
                 workloads += &format!(" {}", code_span(source));
             }
             let [zone, upgrade] = group.cells.map(|cell| {

@@ -4,7 +4,7 @@ use super::autoscaler::Autoscaler;
 use super::patch::NoPatch;
 use super::summary::Tone;
 use kubeloupe_core::controllers::eviction::{BudgetStatus, Hold};
-use kubeloupe_core::object::{Duration, ObjectKey};
+use kubeloupe_core::object::{Duration, ObjectKey, Time};
 use kubeloupe_core::scheduler::ZoneSpread;
 use kubeloupe_core::sim::ties::Ties;
 use kubeloupe_formats::survival::{Cause, Severity, UnknownReason};
@@ -62,6 +62,7 @@ pub struct Row {
     pub(super) group: String,
     /// All workloads that are judged together, or none.
     pub(super) together: Vec<ObjectRef>,
+    pub(super) apart: Option<Apart>,
     pub(super) spread: ZoneSpread,
     pub(super) unknown: Option<UnknownReason>,
     /// Why some of its Pods have not started.
@@ -88,6 +89,16 @@ pub struct Row {
     pub(super) hold: Option<Hold>,
 }
 
+/// Why a workload is judged alone, although it shares a budget and a Service with others.
+#[derive(Clone, Debug)]
+pub(super) enum Apart {
+    OtherImages,
+    /// A dump keeps no images.
+    UnknownImages,
+    /// The Service with this name selects only some of them.
+    OwnService(String),
+}
+
 /// The answer in one column.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Finding {
@@ -96,6 +107,8 @@ pub(super) struct Finding {
     pub(super) worst: Option<Loss>,
     /// The lowest number of working Pods in any run.
     pub(super) lowest: usize,
+    /// When the drain starts that blocks, or else when it has its lowest count. It is zero for a zone.
+    pub(super) start: Time,
     /// Whether a run has given it a Pod in place of a lost one.
     pub(super) needs_replacement: bool,
     /// The name of a webhook's configuration that can refuse such a Pod, and the Service that can be down then.
@@ -200,6 +213,11 @@ impl Row {
     /// The zone whose failure does the most harm. There is none if no failure costs the workload a Pod.
     pub fn zone(&self) -> Option<&str> {
         Some(&self.zone.worst.as_ref()?.zone)
+    }
+
+    /// The time from which the run of a column is worth watching.
+    pub fn start_of(&self, column: Column) -> Time {
+        self.finding(column).start
     }
 
     /// Whether the run of this column does anything to the workload.

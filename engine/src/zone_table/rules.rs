@@ -2,7 +2,7 @@
 
 use super::autoscaler::Autoscaler;
 use super::patch::{NoPatch, workload};
-use super::row::{Row, RowBudget};
+use super::row::{Apart, Row, RowBudget};
 use kubeloupe_core::controllers::eviction::Budget;
 use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::ObjectKey;
@@ -35,7 +35,9 @@ pub(super) fn add(rows: &mut [Row], world: &World, scenario: &Scenario, zone_cou
     }
     let mut questions = Vec::new();
     for index in 0..rows.len() {
-        let members = Vec::from_iter(judged_together(rows, &specs, index, world).map(|member| &rows[member]));
+        let members = judged_together(rows, &specs, index, world);
+        rows[index].apart = members.clone().err();
+        let members = Vec::from_iter(members.into_iter().flatten().map(|member| &rows[member]));
         let pods = match members[..] {
             [] => rows[index].pods.clone(),
             _ => Vec::from_iter(members.iter().flat_map(|member| member.pods.iter().copied())),
@@ -150,46 +152,54 @@ fn add_assumed_nodes(row: &mut Row, notes: &[Note]) {
 
 /// The indexes of the workloads that serve as one with this row, or none. They have one budget and the same images.
 /// A Service selects them all, and no other selects only some of them, unless it governs a StatefulSet.
-fn judged_together(
-    rows: &[Row],
-    specs: &[Value],
-    index: usize,
-    world: &World,
-) -> impl Iterator<Item = usize> + use<> {
+fn judged_together(rows: &[Row], specs: &[Value], index: usize, world: &World) -> Result<Vec<usize>, Apart> {
     let images = |index: usize| {
         let containers = specs[index]["template"]["spec"]["containers"].as_array()?.iter();
         containers
             .map(|container| container["image"].as_str())
             .collect::<Option<Vec<_>>>()
     };
-    let budgets = &rows[index].ties.budgets;
-    let is_like = |other: &usize| {
-        budgets.len() == 1
-            && rows[*other].ties.budgets == *budgets
-            && images(*other).is_some_and(|theirs| Some(theirs) == images(index))
+    let own = &rows[index].ties;
+    let is_tied = |other: &usize| {
+        let Row {
+            ties,
+            unknown,
+            unstarted,
+            ..
+        } = &rows[*other];
+        own.budgets.len() == 1
+            && ties.budgets == own.budgets
+            && ties.services.iter().any(|service| own.services.contains(service))
+            && unknown.is_none()
+            && unstarted.is_none()
     };
-    let mut members = Vec::from_iter((0..rows.len()).filter(is_like));
+    let mut members = Vec::from_iter((0..rows.len()).filter(is_tied));
+    if members.len() < 2 || !members.contains(&index) {
+        return Ok(Vec::new());
+    }
+    let own_images = images(index).ok_or(Apart::UnknownImages)?;
+    members.retain(|&member| images(member).as_ref() == Some(&own_images));
+    if members.len() < 2 {
+        return Err(Apart::OtherImages);
+    }
+    let name = |service: &ObjectKey| world.cluster().names.text(service.name);
     let selects_all = |service: &ObjectKey| {
         members
             .iter()
             .all(|&member| rows[member].ties.services.contains(service))
     };
     let governs = |service: &ObjectKey| {
-        let name = world.cluster().names.text(service.name);
-        members.iter().any(|&member| specs[member]["serviceName"] == name)
+        members
+            .iter()
+            .any(|&member| specs[member]["serviceName"] == name(service))
     };
-    let is_one = members.len() > 1
-        && rows[index].ties.services.iter().any(selects_all)
-        && members.iter().all(|&member| {
-            let row = &rows[member];
-            row.unknown.is_none()
-                && row.unstarted.is_none()
-                && row
-                    .ties
-                    .services
-                    .iter()
-                    .all(|service| selects_all(service) || governs(service))
-        });
-    members.retain(|_| is_one);
-    members.into_iter()
+    let mut services = [index]
+        .into_iter()
+        .chain(members.iter().copied())
+        .flat_map(|member| &rows[member].ties.services);
+    match services.find(|service| !selects_all(service) && !governs(service)) {
+        Some(service) => Err(Apart::OwnService(name(service).to_owned())),
+        None if own.services.iter().any(selects_all) => Ok(members),
+        None => Ok(Vec::new()),
+    }
 }

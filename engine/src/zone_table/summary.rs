@@ -1,7 +1,7 @@
 //! Puts the table into words, and groups its equal rows.
 
 use super::ZoneTable;
-use super::row::{Column, Outcome, Row};
+use super::row::{Apart, Column, Outcome, Row};
 use crate::lenses::events::join_sentences;
 use kubeloupe_core::controllers::internal::kinds::{DEPLOYMENT, STATEFUL_SET};
 use kubeloupe_formats::dump::Note;
@@ -109,13 +109,25 @@ impl Row {
             .worst
             .as_ref()
             .is_some_and(|worst| (1..worst.working).contains(&finding.lowest));
-        if is_dip && !self.is_auxiliary(column) && finding.outcome > Outcome::BelowBudget {
+        if is_dip
+            && !self.is_auxiliary(column)
+            && finding.outcome > Outcome::BelowBudget
+            && finding.outcome != Outcome::Unknown
+        {
             sentences.push(tr!(
                 lang,
                 zones_lowest,
                 lowest = finding.lowest,
                 wanted = self.wanted
             ));
+        }
+        if let Some(apart) = self.apart.as_ref().filter(|_| finding.loses_all_pods()) {
+            let (reason, name) = match apart {
+                Apart::OtherImages => ("other-images", ""),
+                Apart::UnknownImages => ("unknown-images", ""),
+                Apart::OwnService(name) => ("service", name.as_str()),
+            };
+            sentences.push(tr!(lang, zones_apart, reason = reason, name = name));
         }
         Cell {
             tone: self.tone(column),
@@ -266,7 +278,22 @@ impl ZoneTable {
                 is_only = is_only
             );
         }
+        let is_new_unknown =
+            |row: &&Row| row.upgrade.outcome == Outcome::Unknown && id(row) != "unknown" && row.ready > 0;
+        let are_all_safe = counted(Column::Upgrade).all(|row| row.upgrade.outcome == Outcome::Safe);
         let upgrade_counts = [
+            (
+                "upgrade-safe",
+                if are_all_safe {
+                    upgrade_count(&[Outcome::Safe])
+                } else {
+                    0
+                },
+            ),
+            (
+                "upgrade-unknown",
+                counted(Column::Upgrade).filter(is_new_unknown).count(),
+            ),
             (
                 "upgrade-down",
                 upgrade_count(&[Outcome::Down, Outcome::Interrupted]),
@@ -276,8 +303,12 @@ impl ZoneTable {
         ];
         let others = counts.chain(upgrade_counts.into_iter().filter(|count| count.1 > 0));
         let others = others.map(|(result, count)| tr!(lang, zones_count, result = result, count = count));
-        let changed = (!self.actions.is_empty()).then(|| tr!(lang, zones_changed).to_owned());
-        (headline, join(others.chain(changed), lang))
+        (headline, join(others.chain(self.describe_changes(lang)), lang))
+    }
+
+    /// Says that the table is not about the input alone.
+    pub fn describe_changes(&self, lang: Lang) -> Option<String> {
+        (!self.actions.is_empty()).then(|| tr!(lang, zones_changed).to_owned())
     }
 
     /// Names the input that could hold a workload, and was not read.

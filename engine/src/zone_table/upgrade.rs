@@ -4,7 +4,7 @@ use super::disruption::own_action;
 use super::runs::{Disruption, nodes};
 use crate::document::UserAction;
 use kubeloupe_core::controllers::eviction::{DrainEnd, Hold, PodState};
-use kubeloupe_core::object::{Duration, Object};
+use kubeloupe_core::object::{Duration, Object, Time};
 use kubeloupe_core::sim::{Action, World};
 use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_formats::dump::Epoch;
@@ -27,8 +27,8 @@ const MAX_NAME_LENGTH: usize = 63;
 #[derive(Default)]
 pub(super) struct Upgrade {
     pub(super) actions: Vec<UserAction>,
-    /// What kept Pods on their nodes, each with the index of its workload.
-    pub(super) holds: Vec<(usize, Hold)>,
+    /// What kept Pods on their nodes, each with the index of its workload and the start of the drain.
+    pub(super) holds: Vec<(usize, Hold, Time)>,
 }
 
 /// A node that cannot be drained stays cordoned, and the upgrade goes on with the next.
@@ -44,6 +44,7 @@ pub(super) async fn perform(
         let name = run.world.cluster().names.text(node.meta.name).to_owned();
         let create = json!({ "create": replacement(&run.world, epoch, node, index) });
         let drain = json!({ "drain": { "node": name, "ignoreDaemonSets": true, "deleteEmptyDirData": true, "force": true } });
+        let start = run.world.now();
         upgrade.act(run, epoch, vec![create, drain]);
         wait(
             run,
@@ -63,7 +64,7 @@ pub(super) async fn perform(
             for (pod, hold) in run.world.drain_holds(run.world.drains().len() - 1) {
                 let pod = run.world.api().get(&pod);
                 let workload = pod.and_then(|pod| run.survival.workload_of(&run.world, pod));
-                upgrade.holds.extend(workload.map(|index| (index, hold)));
+                upgrade.holds.extend(workload.map(|index| (index, hold, start)));
             }
             if end.is_none() {
                 upgrade.act(run, epoch, vec![json!({ "stopDrain": { "node": name } })]);
@@ -101,7 +102,8 @@ fn replacement(world: &World, epoch: Epoch, node: &Object, index: usize) -> Valu
         manifest::current(world, epoch, node),
         world.cluster().names.text(node.meta.name),
     );
-    let name = Some(format!("{old_name}-new")).filter(|name| name.len() <= MAX_NAME_LENGTH);
+    let name = Some(format!("{old_name}v2"))
+        .filter(|name| name.len() <= MAX_NAME_LENGTH && world.cluster().names.find(name).is_none());
     let name = name.unwrap_or_else(|| format!("new-node-{index}"));
     let (mut labels, mut taints) = (
         json!({}),

@@ -117,9 +117,10 @@ impl Row {
             .filter(|_| self.zone.outcome != Outcome::Down);
         let sentences = match (self.zone.outcome, &self.zone.worst) {
             (Outcome::NeverStarted, _) => vec![unstarted.or(Some(risk("never-started")))],
-            _ if self.is_auxiliary(Column::Zone) && self.zone.worst.is_some() => {
+            _ if self.is_auxiliary(Column::Zone) && self.zone.worst.is_some() && unknown.is_none() => {
                 vec![Some(risk(self.zone_risk()))]
             }
+            _ if self.is_auxiliary(Column::Zone) => vec![unknown],
             (Outcome::Unknown, _) | (_, None) => vec![
                 unknown.or_else(|| Some(UnknownReason::NoZone.describe(count, lang))),
                 self.zone.loses_all_pods().then(|| risk("loses-all")),
@@ -182,7 +183,9 @@ impl Row {
         let remedy = match (self.zone.outcome, &self.unknown) {
             (Outcome::Safe, _) => return String::new(),
             (Outcome::Degraded, _) if self.met_budget().is_some() => return String::new(),
-            (Outcome::BelowBudget, _) => "below-budget",
+            (Outcome::BelowBudget, _) if self.is_protected() => "below-budget",
+            (Outcome::BelowBudget, _) => "spread",
+            (Outcome::Unknown, Some(UnknownReason::Duplicate(_))) => return String::new(),
             (Outcome::NeverStarted, _) => "start",
             _ if self.is_auxiliary(Column::Zone) => return String::new(),
             (Outcome::Unknown, Some(UnknownReason::MissingVolume(_))) => "missing-claim",

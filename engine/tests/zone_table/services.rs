@@ -82,10 +82,22 @@ fn other_image_own_service_or_missing_tie_keeps_workloads_apart() {
             objects.retain(|object| object["kind"] != "Service" || object["metadata"]["name"] != "ingest")
         },
     ];
-    for change in changes {
+    for (change, reason) in changes
+        .into_iter()
+        .zip(["images differ", "Service only-a selects", "", ""])
+    {
         let mut objects = per_zone(["a", "b", "c"]);
         change(&mut objects);
-        assert_eq!(entry(&report(&table(&objects), false), "a")["result"], "down");
+        let report = report(&table(&objects), false);
+        let (row, message) = (
+            entry(&report, "a"),
+            entry(&report, "a")["message"].as_str().unwrap(),
+        );
+        assert_eq!(row["result"], "down");
+        assert!(
+            message.contains(reason) && message.contains("budget") != reason.is_empty(),
+            "{row}"
+        );
     }
 }
 

@@ -17,6 +17,7 @@ config.gatekeeper.sh
 configuration.konghq.com
 constraints.gatekeeper.sh
 crd.projectcalico.org
+dapr.io Component Configuration HTTPEndpoint Resiliency Subscription
 elbv2.k8s.aws
 external-secrets.io
 externaldns.k8s.io

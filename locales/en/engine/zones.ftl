@@ -23,7 +23,7 @@ zones_headline = { $result ->
     [unprotected] { $subject } { $count ->
         [1] stays
        *[other] stay
-        } up only in this placement
+        } up only in this placement when a zone fails
     [degraded] { $subject } { $count ->
         [1] stays
        *[other] stay
@@ -49,6 +49,11 @@ zones_count = { $result ->
         [1] 1 can fall below its budget.
        *[other] { $count } can fall below their budgets.
         }
+    [upgrade-safe] { $count ->
+        [1] It stays up during a node upgrade.
+       *[other] All stay up during a node upgrade.
+        }
+    [upgrade-unknown] { $count } cannot be judged for an upgrade.
     [upgrade-down] { $count ->
         [1] 1 goes down during an upgrade.
        *[other] { $count } go down during an upgrade.
@@ -218,6 +223,11 @@ zones_budget_needs = { $count ->
     [1] Its budget needs { $needed }.
    *[other] Their budgets need { $needed }.
     }
+zones_apart = { $reason ->
+    [other-images] The workloads that share its budget cannot stand in for it, because their images differ.
+    [unknown-images] Workloads that share a budget can stand in for each other, but a dump keeps no images to tell that from.
+   *[service] The workloads that share its budget are judged one by one, because Service { $name } selects only some of them.
+    }
 zones_lowest = At the lowest, { $lowest } of { $wanted } Pods work.
 zones_webhook = A new Pod needs the webhook { $name }, which fails closed and can be down.
 zones_assumed_disk = That disk is only assumed to be zonal, because its StorageClass is unknown.
@@ -239,7 +249,6 @@ zones_remedy = { $remedy ->
     [below-budget] Spread its Pods over more zones, or add replicas.
     [webhook] Make the webhook's own Pods survive a zone failure, or set its failurePolicy to Ignore.
     [missing-namespace] Assume the Namespace again, or add its manifest.
-    [duplicate] Check one environment at a time, or remove one of the definitions.
     [rollout] Add pod-template-hash to the matchLabelKeys of the constraint.
     [affinity] Make the affinity a preference, and require a spread over zones.
     [min-domains] Lower minDomains to the number of zones that remain.
@@ -280,7 +289,7 @@ zones_idle = { $more ->
    *[other] These have no Pods now, and are left out: { $names } and { $more } more.
     }
 zones_no_patch = { $reason ->
-    [stateful-set] No further replica is offered for a StatefulSet. It helps only if the program replicates its data, and existing disks cannot change zones.
+    [stateful-set] No replica or spread is offered for a StatefulSet. A replica helps only if the program replicates its data, and existing disks cannot change zones.
     [together] No patch is offered, because it serves together with other workloads. Keep each of them in a zone of its own.
     [several-budgets] No patch is offered, because only you can choose the budget to keep.
     [claim] No patch is offered, because it has a claim or a disk. Two Pods could damage the same data, and a disk in one zone keeps them there.
@@ -314,7 +323,7 @@ zones_patch_result = { $column ->
     }
 zones_message = { $result }. { $cause }
 zones_row = { $title }: { $result }
-zones_named = { $names } ({ $subject })
+zones_named = { $names }: { $subject }
 zones_marked = { $mark ->
     [accepted] { $name } [accepted]
     [unchanged] { $name } [unchanged]
@@ -376,7 +385,7 @@ upgrade_budgets = { $count ->
    *[other] The budgets are { $names }.
     }
 upgrade_remedy = { $remedy ->
-    [strict-budget] Set the budget's maxUnavailable to 1, or add a replica.
+    [strict-budget] Let the budget allow one eviction, as maxUnavailable: 1 does.
     [several-budgets] Let only one budget select each Pod.
     [budget-without-scale] Narrow the budget's selector, or give it an integer minAvailable.
     [terminating] Find the finalizer or the failed node that keeps the Pod.

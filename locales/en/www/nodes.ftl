@@ -192,5 +192,9 @@ nodes_manifest_about = The cluster starts again with this manifest, and your act
 nodes_manifest_identity = The text must be one manifest of { $workload }. Restore its kind, namespace and name, and remove any other object.
 nodes_manifest_refused = The API server refuses { $cause }. Correct the manifest, and apply it again.
 nodes_workload_gone = The cluster no longer has { $workload }. Restore it with Undo or Redo, and apply the manifest again.
-nodes_outcome_workloads = Outcome: { $summary }
+nodes_outcome_workloads = { $undrained ->
+    [0] Outcome: { $summary }
+    [1] Outcome: 1 node not drained, { $summary }
+   *[other] Outcome: { $undrained } nodes not drained, { $summary }
+    }
 nodes_drain_not_alone = The cluster was not changed. A drain of the open cluster is shown as a forecast, which cannot include other commands or a second node. Run each drain by itself.

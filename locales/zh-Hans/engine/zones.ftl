@@ -15,7 +15,7 @@ zones_headline = { $result ->
     [none] 只有 Job 和 DaemonSet
     [unread] 没有读取到任何工作负载
     [below-budget] 可用区故障时，{ $subject }可能低于其预算
-    [unprotected] { $subject }仅在当前分布下不会中断
+    [unprotected] 可用区故障时，{ $subject }仅在当前分布下不会中断
     [degraded] 可用区故障时，{ $subject }不会中断，但 Pod 会减少
     [pool] { $subject }仅在其 Node 符合假定时不会中断
    *[safe] 可用区故障时，{ $subject }不会中断
@@ -26,6 +26,8 @@ zones_headline_blocked = { $is_only ->
     }
 zones_count = { $result ->
     [below-budget] { $count } 个可能低于其预算。
+    [upgrade-safe] 节点升级期间不会有工作负载中断。
+    [upgrade-unknown] { $count } 个的升级结果无法判断。
     [upgrade-down] 升级期间 { $count } 个会中断。
     [upgrade-short] 升级之后 { $count } 个缺少 Pod。
     [upgrade-unprotected] { $count } 个仅在当前分布下能承受升级。
@@ -111,6 +113,11 @@ zones_partly_started = { $wanted } 个 Pod 中只有 { $ready } 个启动。{ $c
 zones_pool = 这里假定所需的 Node 存在于多个可用区。
 zones_label = 这里假定 Node 带有标签 { $key }。
 zones_budget_needs = 其预算需要 { $needed } 个。
+zones_apart = { $reason ->
+    [other-images] 与它共用预算的工作负载使用不同的镜像，因此不能代替它。
+    [unknown-images] 共用预算的工作负载可能可以互相代替，但转储不保留镜像，因此无法判断。
+   *[service] Service { $name } 只选中了共用预算的工作负载中的一部分，因此它们被逐个判断。
+    }
 zones_lowest = 最少时，{ $wanted } 个 Pod 中有 { $lowest } 个正常工作。
 zones_webhook = 新的 Pod 需要经过 Webhook { $name }，它在调用失败时会拒绝请求，而且它可能中断。
 zones_assumed_disk = 该磁盘的 StorageClass 未知，因此只是假定它属于一个可用区。
@@ -129,7 +136,6 @@ zones_remedy = { $remedy ->
     [below-budget] 请把 Pod 分布到更多可用区，或增加副本。
     [webhook] 请让 Webhook 自己的 Pod 能承受可用区故障，或把它的 failurePolicy 设为 Ignore。
     [missing-namespace] 请重新假定该 Namespace 存在，或添加它的清单。
-    [duplicate] 请每次只检查一个环境，或删除其中一份定义。
     [rollout] 请在约束的 matchLabelKeys 中加入 pod-template-hash。
     [affinity] 请把亲和性改为偏好，并要求 Pod 跨可用区分布。
     [min-domains] 请把 minDomains 降到剩余的可用区数。
@@ -167,7 +173,7 @@ zones_idle = { $more ->
    *[other] 以下对象目前没有 Pod，因此未列出：{ $names } 及另外 { $more } 个。
     }
 zones_no_patch = { $reason ->
-    [stateful-set] 不为 StatefulSet 提供增加副本的补丁。只有程序会复制数据时，增加副本才有用，而且已有的磁盘不能更换可用区。
+    [stateful-set] 不为 StatefulSet 提供增加副本或分布约束的补丁。只有程序会复制数据时，增加副本才有用，而且已有的磁盘不能更换可用区。
     [together] 它与其他工作负载共同提供服务，因此不提供补丁。请让它们各自位于不同的可用区。
     [several-budgets] 保留哪个预算只能由你决定，因此不提供补丁。
     [claim] 它使用了申领或磁盘，因此不提供补丁。两个 Pod 可能损坏同一份数据，而只属于一个可用区的磁盘会把它们留在那里。
@@ -195,7 +201,7 @@ zones_patch_result = { $column ->
     }
 zones_message = { $result }。{ $cause }
 zones_row = { $title }：{ $result }
-zones_named = { $names }（{ $subject }）
+zones_named = { $names }：{ $subject }
 zones_marked = { $mark ->
     [accepted] { $name }［已接受］
     [unchanged] { $name }［未变化］
@@ -228,7 +234,7 @@ upgrade_risk = { $risk ->
 upgrade_numbers = PodDisruptionBudget { $name } 需要 { $needed } 个就绪的 Pod，目前有 { $ready } 个。
 upgrade_budgets = 相关的预算是 { $names }。
 upgrade_remedy = { $remedy ->
-    [strict-budget] 请把预算的 maxUnavailable 设为 1，或增加副本。
+    [strict-budget] 请让预算允许一次驱逐，例如设置 maxUnavailable: 1。
     [several-budgets] 请让每个 Pod 只被一个预算选中。
     [budget-without-scale] 请收窄预算的选择算符，或为它设置整数形式的 minAvailable。
     [terminating] 请找出使该 Pod 无法删除的 Finalizer 或故障节点。

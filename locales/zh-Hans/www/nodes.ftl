@@ -162,5 +162,8 @@ nodes_manifest_about = 集群会使用此清单重新启动，并重复你的操
 nodes_manifest_identity = 文本必须是 { $workload } 的单个清单。请恢复其类别、命名空间和名称，并删除其他对象。
 nodes_manifest_refused = API 服务器拒绝了 { $cause }。请修正清单后再次应用。
 nodes_workload_gone = 集群中已没有 { $workload }。请通过撤销或重做恢复它，然后再次应用清单。
-nodes_outcome_workloads = 结果：{ $summary }
+nodes_outcome_workloads = { $undrained ->
+    [0] 结果：{ $summary }
+   *[other] 结果：{ $undrained } 个节点未腾空，{ $summary }
+    }
 nodes_drain_not_alone = 集群没有被更改。对已打开集群的腾空以预测的形式显示，预测不能包含其他命令或第二个节点。请单独运行每个 drain 命令。

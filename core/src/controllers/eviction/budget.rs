@@ -153,7 +153,7 @@ pub(crate) fn evaluate(cx: &mut ReconcileContext<'_>, budget: &Object) -> Budget
     let (mut healthy_pods, mut unready_pods) = (Vec::new(), Vec::new());
     let mut scales: Map<Name, usize> = Map::default();
     let (mut pod_count, mut has_failed, mut is_estimated) = (0, false, false);
-    // A drain asks this for every attempt, so the loop reads no JSON for most pods.
+    // A drain asks this after every write, so the loop reads no JSON for most pods.
     let selector = placement::label_selector(cx, &spec["selector"], &spec["selector"]["matchLabels"]);
     let mut controllers = Set::default();
     for pod in cx.list(POD, Some(budget.meta.namespace)) {
@@ -216,7 +216,8 @@ pub(crate) fn evaluate(cx: &mut ReconcileContext<'_>, budget: &Object) -> Budget
     }
 }
 
-pub(crate) fn answer(cx: &mut ReconcileContext<'_>, pod: &Object) -> Answer {
+/// `known` has the budgets that were evaluated since the last write, and gains the one that is consulted.
+pub(crate) fn answer(cx: &mut ReconcileContext<'_>, pod: &Object, known: &mut Vec<BudgetStatus>) -> Answer {
     let (is_pod_ready, mut budget) = (is_ready(cx, pod), None);
     let outcome = match budgets_of(cx, pod)[..] {
         // An eviction is a POST, which the NamespaceLifecycle plugin refuses.
@@ -226,7 +227,9 @@ pub(crate) fn answer(cx: &mut ReconcileContext<'_>, pod: &Object) -> Answer {
         }
         [] => EvictionOutcome::NoBudget,
         [object] => {
-            let status = *budget.insert(evaluate(cx, object).status);
+            let status = known.iter().find(|status| status.key == object.key()).copied();
+            let status =
+                *budget.insert(status.unwrap_or_else(|| *known.push_mut(evaluate(cx, object).status)));
             let lets_unhealthy_pods_go = cx.fields(object)["spec"]["unhealthyPodEvictionPolicy"]
                 == "AlwaysAllow"
                 || status.healthy >= status.desired_healthy && status.desired_healthy > 0;

@@ -4,7 +4,7 @@
 //! retries those that a budget refuses, and ends when all are gone. Each request is one step.
 
 use super::MIRROR_ANNOTATION;
-use super::budget::{self, Answer, Budget, EvictionOutcome};
+use super::budget::{self, Answer, Budget, BudgetStatus, EvictionOutcome};
 use crate::apiserver::{Change, DeleteOptions, Patch, WatchEvent};
 use crate::controllers::interface::{Context, Controller};
 use crate::controllers::reconcile::kinds::DAEMON_SET;
@@ -185,10 +185,10 @@ pub(crate) fn refused_evictions(cx: &mut ReconcileContext<'_>, node: &Object) ->
         force: true,
         ..DrainOptions::default()
     };
-    let mut holds = Vec::new();
+    let (mut holds, mut known) = (Vec::new(), Vec::new());
     for pod in pods::on_node(cx, node) {
         if matches!(classify(cx, pod, options).state, PodState::Due(_)) {
-            let outcome = budget::answer(cx, pod).outcome;
+            let outcome = budget::answer(cx, pod, &mut known).outcome;
             holds.extend(budget_hold(cx, pod, outcome).map(|hold| (pod.key(), hold)));
         }
     }
@@ -284,13 +284,18 @@ impl Drain {
 
     /// Plans the writes of the request for one pod, and returns the API server's answer. If that request was made
     /// before, stops waiting for the pod instead.
-    pub(crate) fn evict(&mut self, cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<Answer> {
+    pub(crate) fn evict(
+        &mut self,
+        cx: &mut ReconcileContext<'_>,
+        key: ObjectKey,
+        known: &mut Vec<BudgetStatus>,
+    ) -> Option<Answer> {
         let (index, object) = (self.pods.iter().position(|pod| pod.key == key)?, cx.get(key)?);
         if self.pods[index].state == PodState::Terminating {
             self.pods[index].state = PodState::Skipped;
             return None;
         }
-        let mut answer = budget::answer(cx, object);
+        let mut answer = budget::answer(cx, object, known);
         if self.options.disable_eviction {
             (answer.outcome, answer.budget) = (EvictionOutcome::Deleted, None);
         } else if answer.outcome.is_accepted() {
@@ -333,6 +338,8 @@ pub(crate) struct Drains {
     pub(crate) was_cordoned: Vec<bool>,
     /// The value of `--skip-wait-for-delete-timeout`. Zero means that kubectl waits for every pod.
     pub(crate) skip_wait_s: u32,
+    /// The budgets that were evaluated since the last write.
+    pub(crate) known_budgets: Vec<BudgetStatus>,
 }
 
 impl Drains {
@@ -379,6 +386,7 @@ impl Drains {
 
 impl Controller for Drains {
     fn on_write(&mut self, event: &WatchEvent, _: bool, _: &mut Context<'_>) {
+        self.known_budgets.clear();
         for drain in self.all.iter_mut().filter(|drain| drain.end.is_none()) {
             for (index, pod) in drain.pods.iter_mut().enumerate() {
                 pod.futile_attempts = 0;

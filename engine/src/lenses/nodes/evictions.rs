@@ -239,6 +239,18 @@ impl NodeHistory {
         })
     }
 
+    /// The number of nodes whose last drain has not succeeded.
+    pub fn undrained_count(&self) -> usize {
+        let mut is_undrained = vec![false; self.roster.nodes.len()];
+        for drain in self.evictions.iter().flat_map(|(_, sample)| &sample.drains) {
+            is_undrained[drain.node] = drain.end != Some(DrainEnd::Drained);
+        }
+        is_undrained
+            .into_iter()
+            .filter(|&is_undrained| is_undrained)
+            .count()
+    }
+
     /// How the last drain or shortage of memory ends, if the run has one.
     pub fn eviction_outcome(&self, lang: Lang) -> Option<&str> {
         Some(&self.eviction_outcome.as_ref()?[lang as usize])

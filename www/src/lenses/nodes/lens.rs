@@ -56,6 +56,16 @@ fn Zones(&Props { hidden, ref open }: &Props) -> Html {
             store.update(|state| state.line = None);
         }
     });
+    // The details of a row go with the table, and the steps say what happens instead.
+    let (has_details, open) = (
+        panel.shown_tab() == Some(PanelTab::Object) && state.table.selected.is_some(),
+        on_panel.clone(),
+    );
+    use_effect_with(state.shows_table(), move |&shows_table| {
+        if has_details && !shows_table {
+            open.emit(PanelState::open(PanelTab::Steps));
+        }
+    });
     let content = match panel.shown_tab() {
         None => Html::default(),
         Some(PanelTab::Steps) => panel::steps(lang, &props),

@@ -25,7 +25,8 @@ pub fn row_details(lang: Lang, StateProps { state }: &StateProps) -> Option<Html
         <div class="row-details">
             <h2>{table.name(index)}{" "}<small>{&row.object.kind}</small></h2>
             <p class="row-source">{row.source.clone()}</p>
-            {result_line(cell.tone, &tr!(lang, nodes_labelled, label = column.title(lang), value = cell.result))}
+            <h3>{column.title(lang)}</h3>
+            {result_line(cell.tone, &cell.result)}
             <p>{cell.cause}</p>
             <div class="row-change" tabindex="-1">{change}</div>
             <p><ArticleLink lesson={Some(row.article(column))} /></p>

@@ -24,7 +24,7 @@ pub fn ZoneTableView(props: &Props) -> Html {
     let texts = use_memo((state.shown_table().cloned(), lang), |(table, lang)| {
         let table = table.as_ref()?;
         Some((
-            table.headline(*lang),
+            table.headline(*lang).0,
             table.groups(*lang),
             table.own_assumptions(*lang),
         ))
@@ -45,8 +45,7 @@ pub fn ZoneTableView(props: &Props) -> Html {
             <span>{tr!(lang, table_computing)}</span>
         </div>
     };
-    let Some((table, ((headline, others), groups, assumptions))) =
-        state.shown_table().zip(Option::as_ref(&texts))
+    let Some((table, (headline, groups, assumptions))) = state.shown_table().zip(Option::as_ref(&texts))
     else {
         return html! { <section class="zone-table" aria-busy="true">{progress}</section> };
     };
@@ -64,7 +63,7 @@ pub fn ZoneTableView(props: &Props) -> Html {
             <header>
                 <div aria-live="polite">
                     <h2>{headline}</h2>
-                    if !others.is_empty() { <p>{others}</p> }
+                    if let Some(changes) = table.describe_changes(lang) { <p>{changes}</p> }
                     if let Some(unread) = table.describe_unread(lang) { <p class="unread">{unread}</p> }
                 </div>
                 <CopyButton label={tr!(lang, table_copy)} text={copy} />

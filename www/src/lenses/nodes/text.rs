@@ -170,7 +170,14 @@ pub fn end_caption(lang: Lang, state: &NodesState, report: &NodeReport) -> Strin
 pub fn headline(lang: Lang, history: &NodeHistory) -> String {
     history.workload_counts(lang).map_or_else(
         || outcome(lang, history),
-        |summary| tr!(lang, nodes_outcome_workloads, summary = summary),
+        |summary| {
+            tr!(
+                lang,
+                nodes_outcome_workloads,
+                summary = summary,
+                undrained = history.undrained_count()
+            )
+        },
     )
 }
 

@@ -302,7 +302,8 @@ impl ReplicaSetController {
         }
         let desired_replicas =
             replica_set_facts(replica_set).map_or(0, |facts| i64::from(facts.spec.replicas));
-        if i64::try_from(input.pods.len()).unwrap_or(i64::MAX) > desired_replicas {
+        let active_count = input.pods.iter().filter(|pod| is_active(pod)).count();
+        if i64::try_from(active_count).unwrap_or(i64::MAX) > desired_replicas {
             input.related = related_pods_per_node(cache, replica_set);
         }
         input
@@ -343,7 +344,7 @@ impl ReplicaSetController {
 fn related_pods_per_node(cache: &WorkloadCache, replica_set: &Object) -> Option<Map<Name, u32>> {
     let controller_uid = controller_of(replica_set)?.uid;
     let mut pods_per_node: Map<Name, u32> = Map::default();
-    let mut seen = alloc::collections::BTreeSet::new();
+    let mut seen = crate::Set::default();
     for sibling in cache.replica_sets.controlled_by(controller_uid) {
         let selector = replica_set_facts(sibling).and_then(|facts| facts.spec.selector.as_deref());
         let Some(selector) = selector.filter(|selector| selector.invalid_expression().is_none()) else {

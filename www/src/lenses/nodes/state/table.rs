@@ -195,7 +195,8 @@ impl NodesState {
         cells.find(|(_, row, column)| row.can_be_watched(*column))
     }
 
-    /// Repeats the table's run for one cell: the failure of the row's worst zone, or the upgrade.
+    /// Repeats the table's run for one cell: the failure of the row's worst zone, or the upgrade. That plays from
+    /// the drain which matters most to the row.
     pub fn watch(&mut self, index: usize, column: Column) {
         let (Some(table), Some(loaded)) = (self.current_table().cloned(), self.loaded.clone()) else {
             return;
@@ -215,7 +216,7 @@ impl NodesState {
                 FaultPlan { at, kind, target }.operation(&loaded),
             ));
         }
-        self.act_with(|editor, _| editor.act_in_turn(&actions));
+        self.act_with(|editor, _| editor.act_in_turn(&actions, row.start_of(column).max(table.time())));
     }
 
     pub(super) fn go_to(&mut self, time: Time) {

@@ -197,6 +197,11 @@ fn watch_plays_the_upgrade_with_the_results_of_the_table() {
     let table = state.current_table().unwrap();
     let watched = state.then(|state| state.watch(0, Column::Upgrade));
     assert!(!watched.shows_table() && watched.skipped.is_empty());
+    let headline = crate::lenses::nodes::text::headline(Lang::En, &watched.shown().history);
+    assert!(
+        headline.starts_with("Outcome: 1 node not drained, "),
+        "{headline}"
+    );
     let results = table.rows.iter().map(|row| {
         let verdict = watched.shown().history.verdict_of(&row.object).unwrap();
         (
