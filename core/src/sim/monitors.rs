@@ -16,12 +16,8 @@ pub(super) fn monitor_id(kind: KindId) -> InformerId {
 impl World {
     /// Starts and stops informers to match the monitors that the last discovery round selected (GC-72).
     pub(super) fn sync_monitors(&mut self, initial_lists_due: Option<Time>, effects: &mut Effects) {
-        let desired_resources: BTreeSet<Resource> = self
-            .discovery_state
-            .resource_sync
-            .monitors()
-            .resources()
-            .collect();
+        let mut desired_resources = BTreeSet::<Resource>::new();
+        desired_resources.extend(self.discovery_state.resource_sync.monitors().resources());
         for id in self.cluster.kinds.ids() {
             let kind = self.cluster.kinds.get(id);
             let resource_for_version = |api_version| Resource {
@@ -85,7 +81,7 @@ impl World {
         let changed = if fails {
             self.failing_monitors.insert(kind)
         } else {
-            self.failing_monitors.remove(&kind)
+            self.failing_monitors.swap_remove(&kind)
         };
         if !changed {
             return;

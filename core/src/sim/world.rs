@@ -12,7 +12,7 @@ use crate::object::{KindId, Name, Object, Time};
 use crate::sim::agents::Agents;
 use crate::sim::manager::Manager;
 use crate::slices::{WorkBudget, run_to_completion};
-use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -29,7 +29,7 @@ pub struct World {
     pub(super) controllers: Manager,
     pub(super) discovery_state: DiscoveryState,
     /// The kinds whose garbage collector monitors cannot list or watch.
-    pub(super) failing_monitors: BTreeSet<KindId>,
+    pub(super) failing_monitors: Set<KindId>,
     /// The rate limit of the garbage collector's client.
     pub(super) throttle: Throttle,
     /// The seed of the random schedule.

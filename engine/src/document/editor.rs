@@ -2,9 +2,9 @@
 
 use super::history::MAX_STEPS;
 use super::{ChangeName, Document, Operation, RunMoment, UndoHistory, UserAction};
+use kubeloupe_core::Map;
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::object::Time;
-use std::collections::BTreeMap;
 use std::ops::RangeBounds;
 
 /// A document with its undo history, and the moment that is shown.
@@ -310,7 +310,7 @@ impl<S: Clone> Editor<S> {
 
 /// The versions of a document before each of its changes, in the order of their first actions.
 fn history_of<S: Clone>(document: &Document<S>) -> UndoHistory<Document<S>, RunMoment> {
-    let mut first_of_group = BTreeMap::new();
+    let mut first_of_group = Map::default();
     let firsts = Vec::from_iter(document.actions.iter().enumerate().map(
         |(index, action)| match action.group {
             0 => index,

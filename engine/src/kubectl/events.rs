@@ -7,6 +7,7 @@ use super::manifest::{omit_empty, sort_by_fields};
 use super::pending::back_off_message;
 use super::storage;
 use crate::lenses::events::workload_status;
+use kubeloupe_core::Map;
 use kubeloupe_core::controllers::internal::kinds::{CLAIM, POD};
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Effect, EventReason, QueueName};
@@ -271,11 +272,11 @@ fn new_event(object: &Value, [event_type, source, reason, message]: [&str; 4]) -
 #[derive(Default)]
 struct Correlator {
     /// The time of the last Event of each group of similar ones, and their distinct messages.
-    similar: BTreeMap<String, (Time, Vec<Value>)>,
+    similar: Map<String, (Time, Vec<Value>)>,
     /// The name, first time and count of each Event.
-    observed: BTreeMap<String, (String, Time, u64)>,
+    observed: Map<String, (String, Time, u64)>,
     /// The time at which each rate limiter will have its whole burst again.
-    refilled_at: BTreeMap<String, Time>,
+    refilled_at: Map<String, Time>,
     /// The Events that reached the API server and the times of their last updates, by `namespace/name`.
     stored: BTreeMap<String, (Time, Value)>,
     /// The time in the newest name. Simultaneous Events get consecutive nanoseconds, so that their names differ.

@@ -3,6 +3,7 @@
 use crate::document::{Performance, UserAction};
 use crate::lenses::nodes::run_end;
 use crate::{Run, Session};
+use kubeloupe_core::Map;
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::controllers::node_lifecycle::{NodeFault, ZoneKey};
@@ -12,7 +13,6 @@ use kubeloupe_core::sim::{Action, Fault, Schedule, World};
 use kubeloupe_core::slices::WorkBudget;
 use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::survival::Survival;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use tiny_sort::stable::sort_by_key;
 
@@ -29,14 +29,17 @@ pub(super) fn nodes(world: &World) -> Vec<Arc<Object>> {
     nodes
 }
 
-/// The Nodes of each zone.
-pub(super) fn zones(world: &World) -> BTreeMap<String, Vec<Name>> {
-    let mut zones = BTreeMap::<String, Vec<Name>>::new();
-    for node in nodes(world) {
+/// The Nodes of each zone, ordered by their names.
+pub(super) fn zones(world: &World) -> Map<String, Vec<Name>> {
+    let (mut zones, mut nodes) = (Map::<String, Vec<Name>>::default(), nodes(world));
+    sort_by_key(&mut nodes, |node| {
+        world.cluster().names.text(ZoneKey::of(node).zone)
+    });
+    for node in nodes {
         let zone = world.cluster().names.text(ZoneKey::of(&node).zone);
         zones.entry(zone.to_owned()).or_default().push(node.meta.name);
     }
-    zones.remove("");
+    zones.shift_remove("");
     zones
 }
 

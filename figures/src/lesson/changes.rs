@@ -92,14 +92,14 @@ impl Attempt {
 fn objects(world: &World) -> BTreeMap<(String, &str), &Object> {
     let (cluster, objects) = (world.cluster(), world.api().objects());
     let objects = objects.filter(|object| !matches!(object.facts, Facts::Lease(_)));
-    objects
-        .map(|object| {
-            (
-                (subject_of(cluster, object), cluster.names.text(object.meta.uid)),
-                &**object,
-            )
-        })
-        .collect()
+    let mut by_id = BTreeMap::new();
+    for object in objects {
+        by_id.insert(
+            (subject_of(cluster, object), cluster.names.text(object.meta.uid)),
+            &**object,
+        );
+    }
+    by_id
 }
 
 /// Whether the two states of an object differ in anything that a client can write, or that the simulation reads.

@@ -3,9 +3,10 @@
 use super::attempt::{Checkpoint, wait_argument};
 use super::text::ReaderLanguage;
 use super::{Attempt, Challenge};
+use kubeloupe_core::Map;
 use kubeloupe_formats::scenario::internal::parse_duration;
 use serde::Serialize;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 /// Limits a search.
 #[derive(Clone, Copy, Debug, Serialize)]
@@ -53,7 +54,7 @@ pub(super) struct Search {
     bounds: Bounds,
     scope: Scope,
     language: ReaderLanguage,
-    indexes_by_key: BTreeMap<u64, usize>,
+    indexes_by_key: Map<u64, usize>,
     /// The states whose moves are still to be tried. A checkpoint needs far less memory than an attempt.
     queue: VecDeque<(usize, Checkpoint)>,
     /// The state whose moves are being tried, with the remaining ones in reverse order.
@@ -70,7 +71,7 @@ impl Search {
             bounds,
             scope,
             language: ReaderLanguage::new("en", ""),
-            indexes_by_key: BTreeMap::new(),
+            indexes_by_key: Map::default(),
             queue: VecDeque::new(),
             expanding: None,
             waiting: None,

@@ -1,8 +1,9 @@
 use super::{DotGraph, DotVertex};
 use crate::catalogue::Lang;
 use crate::wire::json::to_json;
+use kubeloupe_core::{Map, Set};
 use serde::Serialize;
-use std::collections::{BTreeMap, BTreeSet};
+use tiny_sort::stable::sort;
 
 /// The differences between a real garbage collector's graph and the simulated one.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
@@ -96,7 +97,9 @@ impl Flag {
 /// Compares a real graph with the simulated one.
 pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
     let mut differences = Vec::new();
-    let uids: BTreeSet<&String> = real.vertices.keys().chain(simulated.vertices.keys()).collect();
+    let mut uids = Vec::from_iter(real.vertices.keys().chain(simulated.vertices.keys()));
+    sort(&mut uids);
+    uids.dedup();
     for uid in uids {
         match (real.vertices.get(uid), simulated.vertices.get(uid)) {
             (Some(real_vertex), Some(simulated_vertex)) => {
@@ -113,17 +116,18 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
             (None, None) => {}
         }
     }
-    let edge_endpoints = |graph: &DotGraph| -> BTreeSet<(String, String)> {
+    let edge_endpoints = |graph: &DotGraph| -> Set<(String, String)> {
         let edges = graph.edges.iter();
         edges
             .map(|edge| (edge.dependent.clone(), edge.owner.clone()))
             .collect()
     };
     let (real_edges, simulated_edges) = (edge_endpoints(real), edge_endpoints(simulated));
-    let mut unmatched_edges: BTreeSet<&(String, String)> = simulated_edges.difference(&real_edges).collect();
+    let mut unmatched_edges = Vec::from_iter(simulated_edges.difference(&real_edges));
+    sort(&mut unmatched_edges);
     // Index the dependents of each missing owner. Because of the upstream bug described at `DotEdge::is_doubtful`, an
     // edge to such an owner may really lead to any of those dependents, including the edge's own source.
-    let mut dependents_by_owner: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    let mut dependents_by_owner: Map<&str, Vec<&str>> = Map::default();
     let is_missing = |uid: &String| real.vertices.get(uid).is_none_or(|owner| owner.is_missing);
     for edge in real.edges.iter().filter(|edge| is_missing(&edge.owner)) {
         dependents_by_owner

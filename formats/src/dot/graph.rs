@@ -1,3 +1,4 @@
+use kubeloupe_core::Map;
 use kubeloupe_core::controllers::garbage_collector::DotNode;
 use kubeloupe_core::object::Names;
 use std::collections::BTreeMap;
@@ -100,7 +101,7 @@ impl DotGraph {
     pub(super) fn normalize_edges(&mut self) {
         sort(&mut self.edges);
         self.edges.dedup();
-        let mut dependent_counts: BTreeMap<&str, u32> = BTreeMap::new();
+        let mut dependent_counts: Map<&str, u32> = Map::default();
         for edge in &self.edges {
             *dependent_counts.entry(&edge.owner).or_default() += 1;
         }

@@ -3,15 +3,15 @@
 use crate::dot::DotGraph;
 use crate::dump::{Draft, Note};
 use crate::error::Place;
+use kubeloupe_core::Map;
 use kubeloupe_core::object::{Name, Names, ObjectMeta, OwnerReference, Time};
-use std::collections::BTreeMap;
 
 /// Creates a [`Draft`] of an object for each vertex of a graph that is neither virtual nor missing. Objects that are
 /// being deleted get `now` (nanoseconds since 1970) as their `deletionTimestamp`.
 ///
 /// The graph has no labels, no `blockOwnerDeletion`, and no finalizers other than `foregroundDeletion`.
 pub(crate) fn drafts_from_graph(graph: &DotGraph, names: &mut Names, now: Option<i64>) -> Vec<Draft> {
-    let mut owner_uids_by_dependent: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    let mut owner_uids_by_dependent: Map<&str, Vec<&str>> = Map::default();
     for edge in &graph.edges {
         owner_uids_by_dependent
             .entry(&edge.dependent)

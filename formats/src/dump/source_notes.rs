@@ -8,7 +8,7 @@ use crate::error::Warning;
 use crate::error::WarningKind;
 use crate::error::{LoadError, Place, Problem};
 use crate::input::{Checkpoint, KubectlMessage, SourceDiagnostic, excerpt_with_length};
-use std::collections::BTreeMap;
+use kubeloupe_core::Map;
 
 /// How many of the kubectl error messages in one source get a note of their own. Further errors are only counted,
 /// together with kubectl's other messages.
@@ -21,7 +21,7 @@ pub(super) struct SourceNotes {
     messages_note_index: Option<usize>,
     unrecognized_lines_note_index: Option<usize>,
     /// The index of the note for each failure. kubectl repeats its messages, and each gets only one note.
-    note_index_by_failure: BTreeMap<KubectlMessage, usize>,
+    note_index_by_failure: Map<KubectlMessage, usize>,
     has_duplicate_key: bool,
     /// The index of the note about the source's watch events.
     watch_note_index: Option<usize>,

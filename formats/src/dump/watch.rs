@@ -1,6 +1,6 @@
 //! Replays the output of `kubectl get --watch --output-watch-events`.
 
-use std::collections::BTreeMap;
+use kubeloupe_core::Map;
 
 /// The type of a watch event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -24,8 +24,11 @@ impl WatchEvent {
 
 /// For each object, whether it remains after `events`. `keys` identifies the objects. Each event comes with the index
 /// of its object in `keys`, and the events are sorted by that index.
-pub(crate) fn keep_flags_after_events<K: Ord>(keys: &[K], events: &[(usize, WatchEvent)]) -> Vec<bool> {
-    let mut last_events = BTreeMap::new();
+pub(crate) fn keep_flags_after_events<K: Eq + std::hash::Hash>(
+    keys: &[K],
+    events: &[(usize, WatchEvent)],
+) -> Vec<bool> {
+    let mut last_events = Map::default();
     let mut keep_flags = vec![true; keys.len()];
     for &(index, event) in events {
         if let Some((earlier_index, _)) = last_events.insert(&keys[index], (index, event)) {

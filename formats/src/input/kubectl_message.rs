@@ -1,7 +1,7 @@
 //! Recognizes the warnings, errors and logs that kubectl prints between objects.
 
 /// A line of kubectl output that is not part of an object.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) enum KubectlMessage {
     /// A message that does not affect the loaded objects.
     Other,

@@ -6,10 +6,10 @@ use crate::error::imported::Defect;
 use crate::text::label_error;
 use base64::DecodeError;
 use base64::prelude::{BASE64_STANDARD, Engine};
+use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::internal::NameForm;
 use kubeloupe_core::hash::internal::Quantity;
 use serde_json::Value;
-use std::collections::BTreeSet;
 
 const MAX_FAULTS: usize = 20;
 
@@ -291,7 +291,7 @@ fn dependent_faults(manifest: &Value, &Struct { name, value, .. }: &Struct<'_>) 
         ),
         "PodSpec" => {
             for list in ["containers", "initContainers", "volumes"] {
-                let mut seen = BTreeSet::new();
+                let mut seen = Set::default();
                 for (index, own) in items(&value[list]).iter().map(|item| &item["name"]).enumerate() {
                     check(
                         own.is_string() && !seen.insert(own.as_str()),

@@ -20,13 +20,14 @@ use crate::limits::{Limit, Limits};
 use crate::manifest::ListedManifest;
 use crate::manifest::diff::items;
 use crate::versions::version_choice::VersionChoice;
+use kubeloupe_core::Map;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::{Config, Knowledge, Schedule};
 use serde::Deserializer;
 use serde_json::Value;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// An entry of `objects` in a large scenario. As a `Value`, it would need about twenty times the memory.
@@ -312,7 +313,7 @@ fn read_files(
 
 /// Puts the entries of `imported` before a scenario's own notes.
 fn add_import_notes(notes: &mut Vec<Note>, imported: &[ImportNote]) {
-    let (mut places, mut added) = (BTreeMap::<_, VecDeque<_>>::new(), Vec::new());
+    let (mut places, mut added) = (Map::<_, VecDeque<_>>::default(), Vec::new());
     for entry in imported {
         match entry {
             ImportNote::FaultPlace { object, place } => {

@@ -8,7 +8,7 @@ use crate::error::message::{describe_error, describe_place};
 use crate::input::source::FileSkipReason;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Name, ObjectKey};
-use std::collections::{BTreeMap, BTreeSet};
+use kubeloupe_core::{Map, Set};
 
 /// The number of objects or files that are named; the rest are counted.
 const MAX_NAMED: usize = 3;
@@ -302,8 +302,8 @@ fn not_listed_reason_text(reason: NotListed, lang: Lang) -> String {
 pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<String> {
     let mut lines = Vec::new();
     let mut skipped_file_count: usize = 0;
-    let mut summarized_keys: BTreeSet<(&str, &str)> = BTreeSet::new();
-    let mut skip_counts: BTreeMap<(&str, &str), u64> = BTreeMap::new();
+    let mut summarized_keys: Set<(&str, &str)> = Set::default();
+    let mut skip_counts: Map<(&str, &str), u64> = Map::default();
     for note in notes {
         if let Note::Skipped {
             place, why: reason, ..

@@ -3,6 +3,7 @@
 use super::scope::Trees;
 use super::{Group, GroupKey, Node};
 use crate::cluster::{ObjectId, Source};
+use kubeloupe_core::Map;
 use kubeloupe_core::object::Name;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use tiny_sort::stable::sort_by_key;
@@ -291,7 +292,7 @@ fn expanded_size(source: &Source, group: Group, roots: &[ObjectId]) -> usize {
 /// Partitions objects by namespace and kind, in order of first appearance. Dependents of one owner are not divided by
 /// namespace.
 fn by_kind(source: &Source, ids: &[ObjectId], owned: bool) -> Vec<((Name, Name), Vec<ObjectId>)> {
-    let (mut lists, mut indexes) = (Vec::new(), BTreeMap::new());
+    let (mut lists, mut indexes) = (Vec::new(), Map::default());
     for &id in ids {
         let identity = &source.catalog.get(id).identity;
         let key = (

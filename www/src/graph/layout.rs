@@ -2,10 +2,10 @@
 
 use super::Graph;
 use kubeloupe_core::slices::WorkBudget;
+use kubeloupe_core::{Map, Set};
 use kubeloupe_figures::picture::{
     Layered, Layout, Point, Rect, Size, Tidy, find_root, pack_grid, pack_rows, preferred_row_width, route,
 };
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The height of a frame's heading.
 pub(super) const HEADING_HEIGHT: f64 = 38.0;
@@ -36,7 +36,7 @@ pub(super) async fn layout(
         .iter()
         .map(|size| Rect::new(0.0, 0.0, size.width, size.height))
         .collect();
-    let mut bends = BTreeMap::new();
+    let mut bends = Map::default();
     let mut contents = frame_contents(graph);
     let frames = (0..count).rev().filter(|&index| graph.boxes[index].expanded);
     for frame in frames.chain([count]) {
@@ -106,7 +106,7 @@ fn frame_contents(graph: &Graph) -> Vec<Subgraph> {
     }
     let tree = (0..count).filter_map(|index| Some((boxes[index].parent?, index)));
     let drawn = graph.edges.iter().filter(|edge| !edge.covered);
-    let mut seen = BTreeSet::new();
+    let mut seen = Set::default();
     for (mut owner, mut dependent) in tree.chain(drawn.map(|edge| (edge.owner, edge.dependent))) {
         while boxes[owner].frame != boxes[dependent].frame {
             let deeper = if depths[owner] >= depths[dependent] {
@@ -176,7 +176,7 @@ fn place_component(
     Subgraph { boxes, edges }: &Subgraph,
     layered: bool,
     rects: &mut [Rect],
-    bends: &mut BTreeMap<(usize, usize), Vec<Point>>,
+    bends: &mut Map<(usize, usize), Vec<Point>>,
 ) -> Size {
     let local = |index: usize| boxes.partition_point(|&other| other < index);
     let local_edges: Vec<_> = edges
@@ -196,19 +196,15 @@ fn place_component(
     Size { width, height }
 }
 
-fn route_edges(
-    graph: &Graph,
-    rects: &[Rect],
-    mut bends: BTreeMap<(usize, usize), Vec<Point>>,
-) -> Vec<Vec<Point>> {
+fn route_edges(graph: &Graph, rects: &[Rect], mut bends: Map<(usize, usize), Vec<Point>>) -> Vec<Vec<Point>> {
     let drawn = graph.edges.iter().filter(|edge| !edge.covered);
     let ends: Vec<_> = drawn.map(|edge| (edge.owner, edge.dependent)).collect();
-    let lines = ends
-        .iter()
-        .map(|&(owner, dependent)| match bends.remove(&(owner, dependent)) {
+    let lines = ends.iter().map(
+        |&(owner, dependent)| match bends.swap_remove(&(owner, dependent)) {
             Some(points) => shifted(points, rects[owner].x, rects[owner].y),
             None => straight_line(&rects[owner], &rects[dependent]),
-        });
+        },
+    );
     let mut routed = route(rects, &ends, lines.collect()).into_iter();
     let lines = graph
         .edges

@@ -107,7 +107,8 @@ impl TrackingExpectations {
         pod_keys: impl IntoIterator<Item = PodKey>,
         now: Time,
     ) -> i64 {
-        let pod_keys: BTreeSet<PodKey> = pod_keys.into_iter().collect();
+        let (listed, mut pod_keys) = (pod_keys, BTreeSet::<PodKey>::new());
+        pod_keys.extend(listed);
         let count = i64::try_from(pod_keys.len()).unwrap_or(i64::MAX);
         self.tracked_pods.insert(key, pod_keys);
         self.counters.expect_deletions(key, count, now);

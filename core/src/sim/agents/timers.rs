@@ -31,7 +31,7 @@ pub struct Agents {
     /// For each agent, its due time, its sequence number, and the UID of the object that it acts on.
     timers: Map<Agent, (Time, u64, Name)>,
     /// For each kind whose CRD is being cleaned up, the key of that CRD.
-    terminating_crds: BTreeMap<KindId, ObjectKey>,
+    terminating_crds: Map<KindId, ObjectKey>,
     pub(crate) scheduler: Scheduler,
     /// Suspended agents and the UIDs of their objects, keyed by what they wait for.
     suspended: BTreeMap<Awaited, Vec<(Agent, Name)>>,
@@ -73,7 +73,7 @@ impl Agents {
                 self.set_timer(Agent::CrdCleanup(crd_key), arrival_time, Name::EMPTY);
             }
             if let Some(kind) = crd_cleanup::defined_kind(object) {
-                self.terminating_crds.remove(&kind);
+                self.terminating_crds.swap_remove(&kind);
             }
             return;
         }

@@ -8,9 +8,9 @@
 use super::{KeyEvent, join_sentences};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::object::Time;
+use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::title::ActionTitle;
-use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -235,7 +235,7 @@ impl Timeline {
 
     /// Each entry with the number of subjects in its series so far, and whether it is important.
     fn with_importance(&self) -> impl Iterator<Item = (&Entry, (usize, bool))> {
-        let (mut series, mut phase_start_time) = (BTreeMap::new(), None);
+        let (mut series, mut phase_start_time) = (Map::default(), None);
         let mut results: Vec<(usize, bool)> = Vec::new();
         for (index, entry) in self.0.iter().enumerate() {
             if entry.importance == Importance::StartsPhase
@@ -245,7 +245,7 @@ impl Timeline {
             }
             let (start_time, subjects, last_important_index) = series
                 .entry((entry.name, &entry.detail))
-                .or_insert((entry.time, BTreeSet::new(), None::<usize>));
+                .or_insert((entry.time, Set::default(), None::<usize>));
             subjects.insert(&entry.subject);
             let is_first = entry.time == *start_time;
             let important = entry.importance != Importance::Never

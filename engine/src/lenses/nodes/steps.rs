@@ -9,12 +9,13 @@ use super::workloads::describe_losses;
 use super::{KEY_STEP_WINDOW, NodeHistory, describe_rate};
 use crate::lenses::events::join_sentences;
 use crate::text::format_countdown;
+use kubeloupe_core::Map;
 use kubeloupe_core::controllers::node_lifecycle::ZoneState;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::survival::Survival;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::title::ActionTitle;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use tiny_sort::stable::sort_by_key;
 
@@ -257,7 +258,7 @@ pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> 
             || !history.is_replacement(point.name)
     });
     align(history, &mut points);
-    let (mut series, mut open, mut last_break) = (Vec::<Vec<TurningPoint<'_>>>::new(), BTreeMap::new(), None);
+    let (mut series, mut open, mut last_break) = (Vec::<Vec<TurningPoint<'_>>>::new(), Map::default(), None);
     for point in points {
         if point.action.is_some() {
             open.clear();

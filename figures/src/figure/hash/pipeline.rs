@@ -4,11 +4,11 @@ use super::layout::Layout;
 use super::steps::{Progress, draw_steps};
 use crate::figure::{Viewport, Width};
 use crate::picture::Drawing;
+use kubeloupe_core::Set;
 use kubeloupe_core::hash::Template;
 use kubeloupe_core::hash::internal::{PreparedTemplate, Value, form_of, prepare};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_formats::text::Lang;
-use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by_key;
 
 /// How many template fields are kept, and how many characters of each excerpt of the hashed text. No picture can show
@@ -49,7 +49,7 @@ impl HashPipeline {
     pub fn new(template: &Template, previous: Option<&Template>, text: &str) -> Self {
         // A default that the API server has filled in is no change.
         let stored = previous.and_then(|previous| prepare(previous, form_of(previous), DEFAULT_MINOR).ok());
-        let old: Option<BTreeSet<_>> = previous.map(|previous| {
+        let old: Option<Set<_>> = previous.map(|previous| {
             let values = stored
                 .iter()
                 .map(PreparedTemplate::value)

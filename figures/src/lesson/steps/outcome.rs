@@ -2,6 +2,7 @@
 
 use crate::figure::Story;
 use crate::lesson::cursor::Cursor;
+use kubeloupe_core::Set;
 use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
@@ -166,7 +167,7 @@ pub(super) fn describe(earlier: &Story, cursor: &Cursor, lists_objects: bool, la
         })
     });
     let mut clauses = Vec::from_iter(changed.take(MAX_NAMES));
-    let owned = BTreeSet::from_iter(
+    let owned = Set::from_iter(
         worlds[0]
             .api()
             .objects()
@@ -192,7 +193,7 @@ pub(super) fn describe(earlier: &Story, cursor: &Cursor, lists_objects: bool, la
     }
     if lists_objects {
         // The Pods of a workload that remains are already counted.
-        let counted = BTreeSet::from_iter(
+        let counted = Set::from_iter(
             old.iter()
                 .filter(|(workload, _)| new.contains_key(*workload))
                 .flat_map(|(_, pods)| pods)

@@ -2,8 +2,9 @@
 
 use super::entry::pod_template;
 use crate::manifest::kinds::{built_in_kind, group_of};
+use kubeloupe_core::Map;
 use serde_json::Value;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The namespaces of Kubernetes itself.
 pub(super) const SYSTEM_NAMESPACES: [&str; 3] = ["kube-system", "kube-public", "kube-node-lease"];
@@ -22,7 +23,7 @@ pub(super) fn namespace_of(manifest: &Value) -> &str {
 
 pub(super) struct Scopes {
     /// Whether each custom kind is namespaced, by its group and name.
-    custom: BTreeMap<[String; 2], bool>,
+    custom: Map<[String; 2], bool>,
     /// The only namespace that the workloads, their budgets and autoscalers, and the Namespace objects name, or else `default`.
     pub(super) own_namespace: String,
 }
@@ -30,7 +31,7 @@ pub(super) struct Scopes {
 impl Scopes {
     pub(super) fn new<'m>(objects: impl Iterator<Item = &'m Value> + Clone) -> Self {
         let mut scopes = Scopes {
-            custom: BTreeMap::new(),
+            custom: Map::default(),
             own_namespace: "default".into(),
         };
         for object in objects.clone() {

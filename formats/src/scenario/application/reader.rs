@@ -13,11 +13,11 @@ use crate::input::{Context, Feed, source_error};
 use crate::limits::Limits;
 use crate::manifest::kinds::{built_in_kind, group_of};
 use crate::text::describe_note;
+use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Names;
 use serde_json::{Value, json};
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 
 const SLICE_BYTES: usize = 1 << 16;
 /// A JSON file of at most this size is kept, so that the line of a faulty field can be found in it.
@@ -41,7 +41,7 @@ pub struct ManifestReader<'a> {
     limits: Limits,
     policy: DumpPolicy,
     found: Collection,
-    json_files: BTreeMap<String, Cow<'a, [u8]>>,
+    json_files: Map<String, Cow<'a, [u8]>>,
 }
 
 /// The objects of some manifests, without the values of Secrets.
@@ -62,7 +62,7 @@ impl<'a> ManifestReader<'a> {
             limits,
             policy,
             found,
-            json_files: BTreeMap::new(),
+            json_files: Map::default(),
         }
     }
 
@@ -184,7 +184,7 @@ impl<'a> ManifestReader<'a> {
 
         let (mut entries, mut skipped_places) = (Vec::new(), Vec::new());
         for mut entry in found.entries {
-            if let Some(bytes) = self.json_files.remove(&entry.place.file) {
+            if let Some(bytes) = self.json_files.swap_remove(&entry.place.file) {
                 entry.locate_fault(&bytes);
             }
             let fault = entry
@@ -309,7 +309,7 @@ fn without_duplicates(
     notes: &mut Vec<ImportNote>,
 ) -> Vec<Entry> {
     let scopes = Scopes::new(entries.iter().map(|entry| &entry.manifest));
-    let (mut kept, mut ignored, mut indexes) = (Vec::<Entry>::new(), Vec::new(), BTreeMap::new());
+    let (mut kept, mut ignored, mut indexes) = (Vec::<Entry>::new(), Vec::new(), Map::default());
     for mut entry in entries {
         // Kubernetes ignores the namespace of a cluster-scoped object.
         if built_in_kind(&entry.manifest).is_some_and(|kind| !kind.is_namespaced) {

@@ -5,27 +5,27 @@ use crate::error::{LoadError, Problem};
 use crate::scenario::action::{DraftAction, DraftVerb};
 use crate::scenario::fault::DraftFault;
 use crate::scenario::node_fault::DraftNodeFault;
+use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::controllers::node_lifecycle::{NodeFault, RefusedCalls, RefusedVerb, ZoneKey};
 use kubeloupe_core::object::{
     ConditionStatus, DiscoveryFailure, GroupError, GroupFailure, KindId, Name, Object,
 };
 use kubeloupe_core::sim::{Action, EventLoss, Fault};
-use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by;
 
 /// The nodes and zones that exist or will be created, which node faults can refer to.
 pub(super) struct KnownNodes {
-    pub(super) names: BTreeSet<Name>,
+    pub(super) names: Set<Name>,
     /// The region and name of each zone. `None` if a Node is patched, which could move it to any zone.
-    pub(super) zones: Option<BTreeSet<(Name, Name)>>,
+    pub(super) zones: Option<Set<(Name, Name)>>,
 }
 
 impl KnownNodes {
     pub(super) fn new(objects: &[Object], actions: &[DraftAction], node_kind: Option<KindId>) -> Self {
         let mut known_nodes = KnownNodes {
-            names: BTreeSet::new(),
-            zones: Some(BTreeSet::new()),
+            names: Set::default(),
+            zones: Some(Set::default()),
         };
         for object in objects {
             if Some(object.kind) == node_kind {

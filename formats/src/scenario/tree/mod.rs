@@ -14,6 +14,7 @@ use super::value::{has_section, locate, read_tree};
 use crate::error::{LoadError, Problem};
 use crate::input::Source;
 use crate::limits::Limits;
+use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Names, builtin_kinds};
 use kubeloupe_core::versions::DEFAULT_MINOR;
@@ -122,7 +123,7 @@ pub(super) fn expand(file: &mut Value, source: Source<'_>) -> Result<TreeLines, 
 /// finalizer from all objects, so only one duration has an effect.
 pub fn conflicting_finalizer(source: Source<'_>) -> Option<LoadError> {
     let file = read_tree(source, Limits::default()).ok()?;
-    let mut durations = std::collections::BTreeMap::new();
+    let mut durations = Map::default();
     lines::parse(file["tree"].as_str()?)
         .ok()?
         .iter()

@@ -208,7 +208,7 @@ impl ReleasedNames {
                 .clone()
                 .filter(|pod| prefix_of(&pod.name) == prefix_of(name))
                 .filter(is_free);
-            let (mut fitting, mut seen) = (Vec::from_iter(fitting), BTreeSet::new());
+            let (mut fitting, mut seen) = (Vec::from_iter(fitting), Set::default());
             sort_by_key(&mut fitting, distance);
             fitting.retain(|pod| distance(pod) <= MAX_DISTANCE && seen.insert(&pod.name));
             let is_first_guess =

@@ -3,11 +3,11 @@
 
 use super::Start;
 use super::fields::meta;
+use kubeloupe_core::Map;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::scenario::internal::Topology;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
 use tiny_sort::stable::sort;
 
 pub const ZONES: std::ops::RangeInclusive<char> = 'a'..='i';
@@ -71,7 +71,7 @@ impl Plan {
         let objects = file["objects"].as_array().filter(|_| file["zones"].is_null())?;
         let of_kind = |kind| objects.iter().filter(move |object| object["kind"] == kind);
         let number = |value: &Value| u32::try_from(value.as_u64()?).ok();
-        let mut pod_counts = BTreeMap::<_, u32>::new();
+        let mut pod_counts = Map::<_, u32>::default();
         for pod in of_kind("Pod") {
             *pod_counts.entry(pod["spec"]["nodeName"].as_str()?).or_default() += 1;
         }

@@ -12,7 +12,7 @@ use crate::picture::symbols::{
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
 use kubeloupe_core::sim::Actor;
 use kubeloupe_engine::text::short_kind;
-use std::collections::BTreeSet;
+use tiny_sort::stable::sort;
 use tiny_sort::stable::sort_by;
 
 const MAX_NODE_WIDTH: f64 = 140.0;
@@ -110,7 +110,9 @@ impl Scene<'_> {
         // A reference stays in the graph after its owner has left it, so the owner's outline stays too.
         let is_node = |entity: usize| state.memory.nodes.iter().any(|node| node.entity == entity);
         let owners = state.memory.nodes.iter().flat_map(|node| &node.owners);
-        let owners = BTreeSet::from_iter(owners.filter_map(|&uid| self.model.entity_index(uid)));
+        let mut owners = Vec::from_iter(owners.filter_map(|&uid| self.model.entity_index(uid)));
+        sort(&mut owners);
+        owners.dedup();
         for owner in owners.into_iter().filter(|&owner| !is_node(owner)) {
             let (rect, size) = (rect_of(owner), collector.font_size);
             let group = drawing.group(format!("memory:gone:{}", entities[owner].id), rect.x, rect.y);

@@ -5,6 +5,7 @@ use crate::manifest::diff::items;
 use crate::scenario::application::entry::pod_template;
 use crate::scenario::application::namespaces::text;
 use kubeloupe_core::controllers::internal::{matches_requirement, milli_value};
+use kubeloupe_core::{Map, Set};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -158,7 +159,7 @@ pub(super) fn demands(objects: &[Value]) -> Vec<Demand> {
 /// What other Pods can conflict with.
 struct Workload<'m> {
     labels: &'m Value,
-    host_ports: BTreeSet<u64>,
+    host_ports: Set<u64>,
     pods: u64,
 }
 
@@ -168,7 +169,7 @@ pub(super) fn containers(spec: &Value) -> impl Iterator<Item = &Value> {
         .chain(items(&spec["initContainers"]))
 }
 
-fn host_ports(spec: &Value) -> BTreeSet<u64> {
+fn host_ports(spec: &Value) -> Set<u64> {
     let key = if spec["hostNetwork"] == true {
         "containerPort"
     } else {
@@ -188,7 +189,7 @@ impl Demand {
             let stated = ["limits", "requests"]
                 .into_iter()
                 .filter_map(|key| resources[key].as_object());
-            for (name, quantity) in BTreeMap::from_iter(stated.flatten()) {
+            for (name, quantity) in Map::from_iter(stated.flatten()) {
                 let amount = self.requests.entry(name.clone()).or_default();
                 *amount = amount.saturating_add(milli_value(quantity).unwrap_or(0).max(0).unsigned_abs());
             }

@@ -9,6 +9,7 @@ use crate::manifest::diff::items;
 use crate::scenario::application::namespaces::{name_of, text};
 use crate::scenario::application::reader::append;
 use crate::scenario::zones::{self, MAX_NODES, MAX_ZONES, Zone};
+use kubeloupe_core::Map;
 use kubeloupe_core::controllers::internal::milli_value;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -103,7 +104,7 @@ pub(super) fn supply(file: &mut Value, disabled: &BTreeSet<NodeFeature>) -> Vec<
     }
 
     let provided = sites.iter().flat_map(|site| site.zone.node_manifests());
-    let provided = BTreeMap::from_iter(provided.map(|node| (name_of(&node).to_owned(), node)));
+    let provided = Map::from_iter(provided.map(|node| (name_of(&node).to_owned(), node)));
     let (mut hosts, mut listed) = (BTreeSet::from_iter(provided.keys().cloned()), Vec::new());
     let shared_keys = shared_keys(&demands);
     for (index, (group, room)) in groups.iter().zip(room).enumerate() {
@@ -279,7 +280,7 @@ fn room<'d>(
     is_fixed: bool,
     ledger: &mut Ledger<'d>,
 ) -> BTreeMap<&'d str, String> {
-    let (mut shared, mut on_each_node) = (BTreeMap::<_, u128>::new(), BTreeMap::<_, u128>::new());
+    let (mut shared, mut on_each_node) = (Map::<_, u128>::default(), Map::<_, u128>::default());
     for demand in all {
         for (resource, &amount) in &demand.requests {
             let totals = if demand.pods.is_some() {
@@ -317,7 +318,8 @@ fn room<'d>(
             }
         }
     }
-    BTreeMap::from_iter(amounts.into_iter().map(|(resource, amount)| {
+    let mut room = BTreeMap::new();
+    room.extend(amounts.into_iter().map(|(resource, amount)| {
         let units = amount.div_ceil(1_000).next_power_of_two();
         (
             resource,
@@ -327,7 +329,8 @@ fn room<'d>(
                 units.to_string()
             },
         )
-    }))
+    }));
+    room
 }
 
 fn pool_labels<'d>(group: &Group<'d>, ledger: &mut Ledger<'d>) -> BTreeMap<&'d str, String> {

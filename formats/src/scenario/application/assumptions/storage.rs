@@ -6,9 +6,9 @@ use crate::error::imported::{ImportNote, Subject, object_name};
 use crate::manifest::diff::items;
 use crate::scenario::application::entry::pod_template;
 use crate::scenario::application::namespaces::{name_of, namespace_of, text};
+use kubeloupe_core::Map;
 use kubeloupe_core::object::internal::Authorship;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
 
 /// A claim that is listed, or that a controller creates from a template.
 pub(super) struct Claim<'m> {
@@ -18,7 +18,7 @@ pub(super) struct Claim<'m> {
 }
 
 pub(super) fn claims(objects: &[Value]) -> Vec<Claim<'_>> {
-    let (mut claims, mut users) = (Vec::new(), BTreeMap::<_, Vec<_>>::new());
+    let (mut claims, mut users) = (Vec::new(), Map::<_, Vec<_>>::default());
     for object in objects {
         let Some(template) = pod_template(object) else {
             continue;
@@ -54,7 +54,7 @@ pub(super) fn claims(objects: &[Value]) -> Vec<Claim<'_>> {
         .filter(|object| object["kind"] == "PersistentVolumeClaim")
     {
         let users = users
-            .remove(&(namespace_of(claim), name_of(claim)))
+            .swap_remove(&(namespace_of(claim), name_of(claim)))
             .unwrap_or(vec![claim]);
         claims.push(Claim {
             manifest: claim.clone(),
@@ -70,7 +70,7 @@ pub(super) fn match_named_volumes(objects: &mut [Value]) -> Vec<ImportNote> {
     let volumes = objects
         .iter()
         .filter(|object| object["kind"] == "PersistentVolume");
-    let classes = BTreeMap::from_iter(volumes.map(|volume| {
+    let classes = Map::from_iter(volumes.map(|volume| {
         (
             name_of(volume).to_owned(),
             text(&volume["spec"]["storageClassName"]).to_owned(),
@@ -109,9 +109,9 @@ fn default_class(objects: &[Value]) -> &str {
 /// The StorageClasses and PersistentVolumes that the claims need, each with an object that needs it.
 pub(super) fn missing_storage<'m>(objects: &[Value], claims: &[Claim<'m>]) -> Vec<(Value, &'m Value)> {
     let of_kind = |kind: &'static str| objects.iter().filter(move |object| object["kind"] == kind);
-    let classes = BTreeMap::from_iter(of_kind("StorageClass").map(|class| (name_of(class), class)));
+    let classes = Map::from_iter(of_kind("StorageClass").map(|class| (name_of(class), class)));
     let default_class = default_class(objects);
-    let mut volume_counts = BTreeMap::<_, usize>::new();
+    let mut volume_counts = Map::<_, usize>::default();
     for volume in of_kind("PersistentVolume") {
         *volume_counts
             .entry(text(&volume["spec"]["storageClassName"]))

@@ -3,11 +3,11 @@ use super::load::CREATED;
 use super::workload::{MAX_EDITED_BYTES, Workload, limits};
 use crate::state::Inputs;
 use kubeloupe_core::hash::internal::form_of;
+use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::template::internal::{Lineage, Templates};
 use kubeloupe_formats::template::{TemplateObject, TemplateReader};
 use kubeloupe_formats::text::{Lang, describe_error};
-use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// Templates that are validated between two checkpoints.
@@ -26,7 +26,7 @@ pub struct WorkloadReader {
     reader: Option<TemplateReader<'static>>,
     progress: (u64, u64),
     /// The text of each small file, by name. A file with a single object is edited as it was written.
-    texts: BTreeMap<String, Rc<str>>,
+    texts: Map<String, Rc<str>>,
     templates: Templates,
     /// The number of templates that were validated.
     validated: usize,
@@ -46,7 +46,7 @@ pub struct ReadWorkloads {
 impl WorkloadReader {
     pub fn new(inputs: Inputs, lang: Lang) -> Self {
         let mut reader = TemplateReader::with_limits(limits());
-        let mut texts = BTreeMap::new();
+        let mut texts = Map::default();
         for file in inputs.files {
             if (1..=MAX_EDITED_BYTES).contains(&file.bytes.len())
                 && let Ok(text) = std::str::from_utf8(&file.bytes)
@@ -102,10 +102,10 @@ impl WorkloadReader {
             self.progress = reader.progress();
             if let Some(reader) = self.reader.take_if(|_| done) {
                 reader.finish_into(&mut self.templates).map_err(describe)?;
-                let mut seen = BTreeSet::new();
+                let mut seen = Set::default();
                 for object in self.templates.objects() {
                     if !seen.insert(&object.source) {
-                        self.texts.remove(&object.source);
+                        self.texts.swap_remove(&object.source);
                     }
                 }
             }
@@ -157,7 +157,7 @@ impl WorkloadReader {
 
     /// Skips an object whose template cannot be hashed, or that was removed from the open cluster.
     fn add(&mut self, mut object: TemplateObject, lineage: Lineage) {
-        let mut text = self.texts.remove(&object.source);
+        let mut text = self.texts.swap_remove(&object.source);
         // Scenarios give manifests a UID, so only the template shows whether it was defaulted.
         if let (true, Ok(template)) = (self.is_scenario, &object.template) {
             object.form = form_of(template);
