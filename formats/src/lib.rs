@@ -55,9 +55,11 @@ pub mod dot;
 pub mod dump;
 #[doc(hidden)]
 pub mod error;
+mod escape;
 pub mod forecast;
 #[doc(hidden)]
 pub mod input;
+mod kind_lookup;
 pub mod limits;
 #[doc(hidden)]
 pub mod live;
@@ -68,6 +70,7 @@ pub mod privacy;
 #[doc(hidden)]
 pub mod result;
 pub mod scenario;
+mod short_names;
 #[doc(hidden)]
 pub mod snapshot;
 #[doc(hidden)]

@@ -1,5 +1,9 @@
 //! Limits on the size of the input. Each limit has an error message that says what to do when it is exceeded.
 
+/// The workloads of a cluster that starts with more Pods are not followed.
+#[doc(hidden)]
+pub const MAX_PODS: usize = 2_000;
+
 /// A quantity that is limited.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Limit {

@@ -2,6 +2,7 @@
 
 use super::patch::{NoPatch, Patch};
 use super::row::{Column, Outcome, Row};
+use super::rules::selects;
 use super::{ZoneTable, diff};
 use crate::kubectl::internal::selector_text;
 use kubeloupe_core::controllers::eviction::BUDGET;
@@ -20,6 +21,8 @@ impl ZoneTable {
         };
         let mut patch = self.scaling_patch(row, Column::Upgrade, count, Value::Null);
         match &row.budgets[..] {
+            // A budget for the other workload would then keep its Pods from being evicted at all.
+            [] if self.selects_others(row, &spec["selector"]) => return Err(NoPatch::SharedSelector),
             [] => self.add_budget(&mut patch, row, &spec["selector"]),
             // With the further Pod, the budget is right as it is.
             [budget]
@@ -43,6 +46,21 @@ impl ZoneTable {
             _ => return Err(NoPatch::SeveralBudgets),
         }
         Ok(patch)
+    }
+
+    fn selects_others(&self, row: &Row, selector: &Value) -> bool {
+        let (names, others) = (&self.world.cluster().names, self.rows.iter());
+        let others = others
+            .filter(|other| other.object != row.object && other.object.namespace == row.object.namespace);
+        others
+            .filter_map(|other| self.world.api().get(other.pods.first()?))
+            .any(|pod| {
+                let mut labels = json!({});
+                for &(key, value) in pod.meta.labels.iter() {
+                    labels[names.text(key)] = names.text(value).into();
+                }
+                selects(selector, &labels)
+            })
     }
 
     fn add_budget(&self, patch: &mut Patch, row: &Row, selector: &Value) {

@@ -1,7 +1,7 @@
 //! Proposes a change to a workload, and offers it only if the simulation shows that it helps.
 
 use super::row::{Column, Outcome, Row};
-use super::summary::Tone;
+use super::summary::{Tone, join};
 use super::{ZoneTable, diff};
 use crate::lenses::events::join_sentences;
 use kubeloupe_core::controllers::internal::kinds::{DAEMON_SET, DEPLOYMENT, JOB, REPLICA_SET, STATEFUL_SET};
@@ -35,6 +35,8 @@ pub enum NoPatch {
     /// It is judged together with others.
     Together,
     SeveralBudgets,
+    /// Its selector also matches the Pods of another workload.
+    SharedSelector,
     /// The simulation shows no better result, or a worse one for another workload.
     NoImprovement,
 }
@@ -102,6 +104,7 @@ impl NoPatch {
             NoPatch::OldVersion => "old-version",
             NoPatch::Together => "together",
             NoPatch::SeveralBudgets => "several-budgets",
+            NoPatch::SharedSelector => "shared-selector",
             NoPatch::NoImprovement => "no-improvement",
         };
         Some(tr!(lang, zones_no_patch, reason = reason))
@@ -257,7 +260,9 @@ impl Patch {
             Column::Upgrade if self.after.kept() == 0 => tr!(lang, zones_patch_outage),
             Column::Upgrade => tr!(lang, zones_patch_slower),
         };
-        join_sentences(pods.unwrap_or_default(), other, lang)
+        let is_lower = self.column == Column::Upgrade && count > 0 && self.after.enough > self.after.wanted;
+        let minimum = is_lower.then(|| tr!(lang, zones_patch_minimum, enough = self.after.enough));
+        join(pods.into_iter().chain([other.to_owned()]).chain(minimum), lang)
     }
 
     /// What the simulation of the change has shown.

@@ -85,6 +85,7 @@ pub struct Row {
     /// Those of its first Pod.
     pub(super) ties: Ties,
     pub(super) budgets: Vec<RowBudget>,
+    pub(super) doubt: Option<Doubt>,
     /// What kept one of its Pods on a drained node.
     pub(super) hold: Option<Hold>,
 }
@@ -98,6 +99,18 @@ pub(super) enum Apart {
     /// The Service with this name selects only some of them.
     OwnService(String),
 }
+
+/// Why an upgrade that the workload survives in the simulation can be blocked in a real cluster.
+#[derive(Clone, Debug)]
+pub(super) enum Doubt {
+    /// Its budget cannot count the Pods of the CronJob with this name.
+    CronJob(String),
+    /// The input lacks its PersistentVolume, which can be local to a node.
+    AssumedVolume,
+}
+
+/// The id of a readiness gate among the things that are not simulated.
+pub(super) const READINESS_GATE: &str = "readiness-gate";
 
 /// The answer in one column.
 #[derive(Clone, Debug, Default)]
@@ -242,6 +255,7 @@ impl Row {
                     | UnknownReason::Refused
                     | UnknownReason::Duplicate(_)
                     | UnknownReason::MissingNamespace(_)
+                    | UnknownReason::Unsimulated(READINESS_GATE)
             )
         )
     }
@@ -307,6 +321,7 @@ impl Row {
         self.unknown = self.unknown.take().or(reached);
         self.zone.outcome = self.outcome_of(Column::Zone);
         self.upgrade.outcome = match self.outcome_of(Column::Upgrade) {
+            _ if self.is_invalid() => Outcome::Unknown,
             // A budget that only waits for a replacement blocks nothing, if something that is not simulated brings one.
             Outcome::Unknown
                 if self.budgets.iter().all(|budget| budget.status.allowed > 0) && self.budgets.len() < 2 =>
@@ -315,6 +330,7 @@ impl Row {
             }
             _ if self.hold.is_some() => Outcome::Blocked,
             Outcome::NeverStarted => Outcome::Unknown,
+            Outcome::Safe | Outcome::Unprotected if self.doubt.is_some() => Outcome::Unknown,
             outcome => outcome,
         };
     }

@@ -2,16 +2,18 @@
 
 use super::autoscaler::Autoscaler;
 use super::patch::{NoPatch, workload};
-use super::row::{Apart, Row, RowBudget};
+use super::row::{Apart, Doubt, READINESS_GATE, Row, RowBudget};
 use kubeloupe_core::controllers::eviction::Budget;
+use kubeloupe_core::controllers::internal::matches_requirement;
 use kubeloupe_core::controllers::workloads::controller_of;
 use kubeloupe_core::object::ObjectKey;
 use kubeloupe_core::scheduler::{SpreadQuestion, ZoneSpread};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::error::imported::ImportNote;
+use kubeloupe_formats::error::imported::{ImportNote, Subject};
 use kubeloupe_formats::manifest;
 use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::survival::UnknownReason;
 use kubeloupe_formats::wire::reference::ObjectRef;
 use serde_json::Value;
 
@@ -33,6 +35,14 @@ pub(super) fn add(rows: &mut [Row], world: &World, scenario: &Scenario, zone_cou
     for row in rows.iter_mut() {
         row.autoscaler = autoscalers.iter().find(|one| one.scales(&row.object)).cloned();
     }
+    let cron_jobs = world.cluster().kind_named(("batch", "CronJob")).into_iter();
+    let cron_jobs = Vec::from_iter(cron_jobs.flat_map(|kind| world.api().of_kind(kind)).map(|job| {
+        let mut spec = manifest::current(world, scenario.epoch, job)["spec"]["jobTemplate"]["spec"].take();
+        (
+            ObjectRef::of(world.cluster(), job),
+            spec["template"]["metadata"]["labels"].take(),
+        )
+    }));
     let mut questions = Vec::new();
     for index in 0..rows.len() {
         let members = judged_together(rows, &specs, index, world);
@@ -49,6 +59,22 @@ pub(super) fn add(rows: &mut [Row], world: &World, scenario: &Scenario, zone_cou
         let own = Vec::from_iter(own.filter_map(|budget| row_budget(budget, &pods, rows, world)));
         let row = &mut rows[index];
         (row.together, row.budgets) = (together, own);
+        if row.unstarted.is_some() && specs[index]["template"]["spec"]["readinessGates"][0].is_object() {
+            row.unknown
+                .get_or_insert(UnknownReason::Unsimulated(READINESS_GATE));
+        }
+        let shares_budget = |job: &&(ObjectRef, Value)| {
+            let mut budgets = row
+                .budgets
+                .iter()
+                .filter(|budget| !budget.spec["minAvailable"].is_number());
+            job.0.namespace == row.object.namespace
+                && budgets.any(|budget| selects(&budget.spec["selector"], &job.1))
+        };
+        row.doubt = cron_jobs
+            .iter()
+            .find(shares_budget)
+            .map(|job| Doubt::CronJob(job.0.name.clone()));
         row.no_replica = NoPatch::of(row, world, &specs[index]);
         add_assumed_nodes(row, &scenario.notes);
         questions.push(SpreadQuestion {
@@ -88,6 +114,15 @@ pub(super) fn add(rows: &mut [Row], world: &World, scenario: &Scenario, zone_cou
             _ => ZoneSpread::enough_pods(question.max, zone_count.max(2), 1).max(question.count),
         };
     }
+}
+
+/// Whether a label selector matches these labels.
+pub(super) fn selects(selector: &Value, labels: &Value) -> bool {
+    let mut required = selector["matchLabels"].as_object().into_iter().flatten();
+    let mut expressions = selector["matchExpressions"].as_array().into_iter().flatten();
+    required.all(|(key, value)| labels[key] == *value)
+        && expressions
+            .all(|one| matches_requirement(one["key"].as_str().and_then(|key| labels[key].as_str()), one))
 }
 
 /// What a budget does for the workload with these `pods`.
@@ -142,6 +177,10 @@ fn add_assumed_nodes(row: &mut Row, notes: &[Note]) {
             && assumption.enabled
             && assumption.needed_by.contains(&name)
         {
+            if matches!(&assumption.subject, Subject::Object(object) if object["kind"] == "PersistentVolume")
+            {
+                row.doubt.get_or_insert(Doubt::AssumedVolume);
+            }
             row.relies_on_pool |= assumption.is_about_pool();
             if let Some(key) = assumption.node_label() {
                 row.assumed_label = Some(key.into());
@@ -150,14 +189,26 @@ fn add_assumed_nodes(row: &mut Row, notes: &[Note]) {
     }
 }
 
-/// The indexes of the workloads that serve as one with this row, or none. They have one budget and the same images.
+/// The indexes of the workloads that serve as one with this row, or none. They have one budget, and the same images
+/// and commands.
 /// A Service selects them all, and no other selects only some of them, unless it governs a StatefulSet.
 fn judged_together(rows: &[Row], specs: &[Value], index: usize, world: &World) -> Result<Vec<usize>, Apart> {
+    // Flags are left out, because each zone's workload has its own.
     let images = |index: usize| {
-        let containers = specs[index]["template"]["spec"]["containers"].as_array()?.iter();
-        containers
-            .map(|container| container["image"].as_str())
-            .collect::<Option<Vec<_>>>()
+        let mut words = Vec::new();
+        for container in specs[index]["template"]["spec"]["containers"].as_array()? {
+            words.push(container["image"].as_str()?);
+            let command = ["command", "args"]
+                .into_iter()
+                .filter_map(|key| container[key].as_array());
+            words.extend(
+                command
+                    .flatten()
+                    .filter_map(Value::as_str)
+                    .filter(|word| !word.starts_with('-')),
+            );
+        }
+        Some(words)
     };
     let own = &rows[index].ties;
     let is_tied = |other: &usize| {

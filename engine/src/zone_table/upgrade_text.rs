@@ -1,7 +1,7 @@
 //! Puts the result of the upgrade into words.
 
 use super::patch::NoPatch;
-use super::row::{Column, Outcome, Row};
+use super::row::{Column, Doubt, Outcome, Row};
 use kubeloupe_core::controllers::eviction::Hold;
 use kubeloupe_formats::survival::{Cause, UnknownReason};
 use kubeloupe_formats::text::Lang;
@@ -35,6 +35,8 @@ impl Row {
             _ if self.zone.outcome == Outcome::NeverStarted => "never-started",
             (Outcome::Unknown, _) if let Some(reason) = &self.unknown => reason.id(),
             (Outcome::Unknown, _) if self.upgrade.webhook.is_some() => "webhook",
+            (Outcome::Unknown, _) if let Some(Doubt::CronJob(_)) = self.doubt => "budget-without-scale",
+            (Outcome::Unknown, _) if self.doubt.is_some() => "assumed-volume",
             (Outcome::Unknown, _) => UnknownReason::NoZone.id(),
             _ if self.object.kind == "Job" => "job",
             _ if self.is_job_or_daemon() => "daemon",
@@ -76,7 +78,11 @@ impl Row {
     pub(super) fn upgrade_cause(&self, count: usize, lang: Lang) -> Vec<String> {
         let risk = self.upgrade_risk();
         if self.upgrade.outcome == Outcome::Unknown && risk != "never-started" {
-            let unknown = self.describe_unknown(Column::Upgrade, count, lang);
+            let doubt = self.doubt.as_ref().map(|doubt| match doubt {
+                Doubt::CronJob(name) => tr!(lang, upgrade_cron_job, name = name),
+                Doubt::AssumedVolume => tr!(lang, upgrade_assumed_volume).to_owned(),
+            });
+            let unknown = self.describe_unknown(Column::Upgrade, count, lang).or(doubt);
             return vec![unknown.unwrap_or_else(|| UnknownReason::NoZone.describe(count, lang))];
         }
         let mut sentences = vec![tr!(
@@ -89,13 +95,15 @@ impl Row {
         let names =
             Vec::from_iter(self.budgets.iter().map(|budget| budget.object.name.as_str())).join(lang.comma());
         match &self.hold {
-            Some(Hold::Budget(held)) if !held.status.has_failed => sentences.push(tr!(
-                lang,
-                upgrade_numbers,
-                name = names,
-                needed = held.status.desired_healthy,
-                ready = held.status.healthy
-            )),
+            Some(Hold::Budget(held)) if !held.status.has_failed && held.status.desired_healthy > 0 => {
+                sentences.push(tr!(
+                    lang,
+                    upgrade_numbers,
+                    name = names,
+                    needed = held.status.desired_healthy,
+                    ready = held.status.healthy
+                ))
+            }
             Some(Hold::Budget(_) | Hold::SeveralBudgets(_)) => {
                 sentences.push(tr!(
                     lang,
@@ -117,6 +125,9 @@ impl Row {
                 .filter(|cause| cause.can_last())
                 .map(|cause| cause.describe(lang)),
         );
+        if self.has_zonal_disk && self.upgrade.outcome == Outcome::Safe {
+            sentences.push(tr!(lang, upgrade_assumed_disk).to_owned());
+        }
         sentences
     }
 
@@ -142,6 +153,7 @@ impl Row {
             "only-pod" if self.autoscaler.is_some() => "autoscaler",
             "replacement" => "not-replaced",
             "webhook" if self.zone.webhook.is_none() => "webhook",
+            risk @ ("budget-without-scale" | "assumed-volume") => risk,
             "budget" | "job" | "daemon" => return String::new(),
             _ if self.upgrade.outcome == Outcome::Unknown => return String::new(),
             risk => risk,

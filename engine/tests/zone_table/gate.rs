@@ -117,7 +117,7 @@ fn report_has_sources_and_diffs_and_counts_its_assumptions() {
         The only workload can go down when a zone fails
         1 goes down during an upgrade.
 
-        web (Deployment, 1 Pod)
+        web: Deployment, 1 Pod
           shop/templates/web.yaml
           A zone fails: Down for about 6 minutes
             Its only Pod is in one zone. Kubernetes tolerates a failed node for 5 min.
@@ -139,7 +139,7 @@ fn report_has_sources_and_diffs_and_counts_its_assumptions() {
           Nodes are upgraded: Down while its Pod restarts
             It has only one Pod.
             If two copies can run at once, add a replica and a budget.
-            Simulated upgrade: Stays up. A further Pod needs room. A drain waits for each replacement to become ready, so an upgrade can take longer. If web can run twice, change this:
+            Simulated upgrade: Stays up. A further Pod needs room. During an upgrade, one Pod at a time is missing, and each drain waits for its replacement. If web can run twice, change this:
               - replicas: 1
               + replicas: 2
               + ---
@@ -157,4 +157,20 @@ fn report_has_sources_and_diffs_and_counts_its_assumptions() {
               kubectl create pdb web -n default --selector app=web --max-unavailable 1
 
         The results rest on 4 assumptions. To list them, add `--assumptions`."#]].assert_eq(&table.text(&options, En));
+}
+
+#[test]
+fn budget_or_autoscaler_that_a_cluster_refuses_fails() {
+    for refused in [
+        budget("web", "minAvailable: 1, maxUnavailable: 1"),
+        autoscaler("web", 5, 3),
+    ] {
+        let table = table(&[workload("Deployment", "web", 3, &spread("web", HONORED)), refused]);
+        assert_eq!(
+            Gate::new(vec![Condition::Outage], Vec::new())
+                .failures(&table, En)
+                .len(),
+            1
+        );
+    }
 }

@@ -22,6 +22,7 @@ fn per_zone(zones: [&str; 3]) -> Vec<Value> {
         set["spec"]["serviceName"] = name.into();
         set["spec"]["template"]["metadata"]["labels"]["part"] = "ingest".into();
         set["spec"]["template"]["spec"]["containers"][0]["image"] = "ingest".into();
+        set["spec"]["template"]["spec"]["containers"][0]["args"] = json!([format!("-zone={zone}")]);
         set
     }));
     let mut shared = budget("ingest", "maxUnavailable: 1");
@@ -74,7 +75,8 @@ fn workloads_that_serve_as_one_can_still_be_unsafe() {
 
 #[test]
 fn other_image_own_service_or_missing_tie_keeps_workloads_apart() {
-    let changes: [fn(&mut Vec<Value>); 4] = [
+    let changes: [fn(&mut Vec<Value>); 5] = [
+        |objects| objects[0]["spec"]["template"]["spec"]["containers"][0]["args"] = json!(["worker"]),
         |objects| objects[0]["spec"]["template"]["spec"]["containers"][0]["image"] = "other".into(),
         |objects| objects.push(service("only-a", "app: a")),
         |objects| objects.retain(|object| object["kind"] != "PodDisruptionBudget"),
@@ -82,10 +84,13 @@ fn other_image_own_service_or_missing_tie_keeps_workloads_apart() {
             objects.retain(|object| object["kind"] != "Service" || object["metadata"]["name"] != "ingest")
         },
     ];
-    for (change, reason) in changes
-        .into_iter()
-        .zip(["images differ", "Service only-a selects", "", ""])
-    {
+    for (change, reason) in changes.into_iter().zip([
+        "commands differ",
+        "commands differ",
+        "Service only-a selects",
+        "",
+        "",
+    ]) {
         let mut objects = per_zone(["a", "b", "c"]);
         change(&mut objects);
         let report = report(&table(&objects), false);

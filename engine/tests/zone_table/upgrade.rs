@@ -106,31 +106,31 @@ fn patch_adds_or_repairs_a_budget() {
     expect![[r#"
         Deployment 1 : "interrupted" to "stayed-up"
           If web can run twice, change this:
-          A further Pod needs room. A drain waits for each replacement to become ready, so an upgrade can take longer.
+          A further Pod needs room. During an upgrade, one Pod at a time is missing, and each drain waits for its replacement.
           kubectl patch deployment web -n default --type merge -p '{"spec":{"replicas":2}}'
           kubectl create pdb web -n default --selector app=web --max-unavailable 1
         Deployment 1 minAvailable: 1: "blocked" to "stayed-up"
           If web can run twice, change this:
-          A further Pod needs room. A drain waits for each replacement to become ready, so an upgrade can take longer.
+          A further Pod needs room. During an upgrade, one Pod at a time is missing, and each drain waits for its replacement.
           kubectl patch deployment web -n default --type merge -p '{"spec":{"replicas":2}}'
         Deployment 2 minAvailable: 2: "blocked" to "stayed-up"
           If one Pod is enough for web, change this:
-          A drain waits for each replacement to become ready, so an upgrade can take longer.
+          During an upgrade, one Pod at a time is missing, and each drain waits for its replacement.
           kubectl patch pdb web --type merge -p '{"spec":{"maxUnavailable":1,"minAvailable":null}}'
         StatefulSet 3 : "stayed-up" to "stayed-up"
           If 2 Pods are enough for web, change this:
-          A drain waits for each replacement to become ready, so an upgrade can take longer.
+          During an upgrade, one Pod at a time is missing, and each drain waits for its replacement.
           kubectl create pdb web -n default --selector app=web --max-unavailable 1
         StatefulSet 3 maxUnavailable: 0: "blocked" to "stayed-up"
           If 2 Pods are enough for web, change this:
-          A drain waits for each replacement to become ready, so an upgrade can take longer.
+          During an upgrade, one Pod at a time is missing, and each drain waits for its replacement.
           kubectl patch pdb web --type merge -p '{"spec":{"maxUnavailable":1,"minAvailable":null}}'
         StatefulSet 1 minAvailable: 1: "blocked" to "interrupted"
           If web can be down while its Pod restarts, change this:
           Any drain of its node then interrupts it.
           kubectl patch pdb web --type merge -p '{"spec":{"maxUnavailable":1,"minAvailable":null}}'
         StatefulSet 1 : "interrupted" to null
-          No further replica is offered for a StatefulSet. It helps only if the program replicates its data, and existing disks cannot change zones.
+          No replica or spread is offered for a StatefulSet. A replica helps only if the program replicates its data, and existing disks cannot change zones.
     "#]].assert_eq(&output);
 }
 
@@ -169,4 +169,66 @@ fn shared_minimum_keeps_nothing_if_an_autoscaler_can_meet_it_elsewhere() {
         );
         assert_eq!(entry(&report, "web")["upgrade"]["cause"], cause);
     }
+}
+
+#[test]
+fn what_can_block_a_real_upgrade_is_never_green() {
+    let class = |provisioner: &str| {
+        yaml(&format!(
+            "{{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {{name: disk}}, provisioner: {provisioner}, volumeBindingMode: WaitForFirstConsumer}}"
+        ))
+    };
+    let mut db = workload("StatefulSet", "db", 3, "");
+    db["spec"]["volumeClaimTemplates"] = yaml(
+        "[{metadata: {name: data}, spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]",
+    );
+    let template = workload("Deployment", "db", 1, "restartPolicy: Never")["spec"]["template"].take();
+    let cron_job = json!({
+        "apiVersion": "batch/v1", "kind": "CronJob", "metadata": { "name": "backup" },
+        "spec": { "schedule": "0 3 * * *", "jobTemplate": { "spec": { "template": template } } },
+    });
+    for (other, result, cause) in [
+        (class("ebs.csi.aws.com"), "stayed-up", "budget"),
+        (class("topolvm.io"), "blocked", "replacement"),
+        (class("kubernetes.io/no-provisioner"), "unknown", "assumed-volume"),
+        (cron_job, "unknown", "budget-without-scale"),
+    ] {
+        let report = report(
+            &table(&[db.clone(), budget("db", "maxUnavailable: 1"), other]),
+            false,
+        );
+        let upgrade = &entry(&report, "db")["upgrade"];
+        assert_eq!(
+            [&upgrade["result"], &upgrade["cause"]],
+            [result, cause],
+            "{upgrade}"
+        );
+    }
+}
+
+#[test]
+fn readiness_gate_raises_no_false_alarm() {
+    let web = workload(
+        "Deployment",
+        "web",
+        2,
+        "readinessGates: [{conditionType: example.com/healthy}]",
+    );
+    let report = report(&table(&[web, budget("web", "minAvailable: 1")]), false);
+    let web = entry(&report, "web");
+    assert_eq!([&web["result"], &web["upgrade"]["result"]], ["unknown"; 2]);
+    assert!(
+        web["message"].as_str().unwrap().contains("readiness gate"),
+        "{web}"
+    );
+}
+
+#[test]
+fn no_budget_is_added_that_would_select_another_workload() {
+    let mut worker = workload("Deployment", "worker", 2, "");
+    worker["spec"]["selector"]["matchLabels"] = json!({ "app": "web", "role": "worker" });
+    worker["spec"]["template"]["metadata"]["labels"] = worker["spec"]["selector"]["matchLabels"].clone();
+    let report = report(&table(&[workload("Deployment", "web", 2, ""), worker]), true);
+    let has_patch = ["web", "worker"].map(|name| entry(&report, name)["upgrade"]["patch"].is_object());
+    assert_eq!(has_patch, [false, true]);
 }

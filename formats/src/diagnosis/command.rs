@@ -1,6 +1,6 @@
 //! Builds shell-safe kubectl commands that apply an [`Edit`] or inspect an object.
 
-use crate::forecast::escape::{sanitize, shell_quote, shell_word};
+use crate::escape::{sanitize, shell_quote, shell_word};
 use crate::wire::json::to_json;
 use crate::wire::reference::{kubectl_resource_name, qualified_name};
 use kubeloupe_core::analyse::diagnosis::{Edit, Finding, Missing, ReferenceChange};

@@ -45,7 +45,7 @@ pub mod internal {
     pub use super::cause_report::{CauseReport, StepReport};
     pub use super::report::{FindingReport, FullReport, Report};
     pub use super::run::{DiagnosisOptions, DiagnosisRun};
-    pub use crate::forecast::escape::shell_word;
+    pub use crate::escape::shell_word;
 }
 
 /// The result of a diagnosis, with its root causes and advice.

@@ -1,12 +1,12 @@
 use super::assemble::assemble_in_slices;
 use super::document::Reader;
 use super::{Accumulator, AssembledObjects, Dump, Note, Options};
+use crate::catalogue::Lang;
 use crate::dump::inference::InferredVersion;
 use crate::error::imported::ImportNote;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
 use crate::input::{Context, Feed, Source};
-use crate::text::Lang;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::builtin_kinds;
 use kubeloupe_core::slices::{WorkBudget, run_to_completion};

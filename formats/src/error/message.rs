@@ -229,7 +229,7 @@ fn describe_problem(problem: &Problem, lang: Lang) -> String {
         Problem::StartOfSnapshot(name) => tr!(lang, error_start_of_snapshot, name = name),
         Problem::RemovedField(name) => tr!(lang, error_removed_field, name = name),
         Problem::Manifests => tr!(lang, error_manifests, advice = tr!(lang, note_manifests_advice)),
-        Problem::TooManyPods => tr!(lang, import_too_many_pods, max = crate::survival::MAX_PODS),
+        Problem::TooManyPods => tr!(lang, import_too_many_pods, max = crate::limits::MAX_PODS),
         Problem::ManifestsTooLarge => tr!(lang, import_too_large, max = MAX_MANIFEST_BYTES >> 20),
         Problem::InvalidImported => tr!(lang, import_invalid_record).to_owned(),
         Problem::Incomplete(warning) => warning.describe(lang),

@@ -1,7 +1,7 @@
 //! Lets the user accept a limit for an object, as `LIMIT:KIND/NAMESPACE/NAME`. A final `*` matches any text.
 
-use super::escape::shell_word;
 use super::limits::{all_limits, open_limits};
+use crate::escape::shell_word;
 use crate::text::Lang;
 use kubeloupe_core::analyse::internal::Impact;
 use kubeloupe_core::object::{Name, ObjectKey};

@@ -1,7 +1,7 @@
 //! Reports the drains of a forecast.
 
-use super::escape::shell_word;
 use super::tree::format_rounded_time;
+use crate::escape::shell_word;
 use crate::input::selector::selector_text;
 use crate::text::{Lang, describe_holds};
 use crate::wire::reference::key_display_name;

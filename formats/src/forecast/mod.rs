@@ -7,12 +7,10 @@ pub(crate) mod cleanup;
 mod drains;
 mod dry_run;
 mod dump_command;
-pub(crate) mod escape;
 pub(crate) mod finalizer;
 mod forecaster;
 mod gitops;
 mod impact_report;
-mod kind_lookup;
 mod limits;
 mod manifest;
 mod operators;
@@ -23,7 +21,6 @@ mod render;
 mod report;
 mod selection;
 mod services;
-mod short_names;
 mod summary;
 mod symbol;
 mod target;
@@ -49,18 +46,18 @@ pub mod internal {
     pub use super::analysis::{impact_markdown, parse_cascade};
     pub use super::drains::describe_drains;
     pub use super::dump_command::dump_command;
-    pub use super::escape::{escape_markdown, sanitize, shell_quote};
     pub use super::forecaster::built_in_cluster;
     pub use super::impact_report::impact_json;
-    pub use super::kind_lookup::kinds_named;
     pub use super::outages::{describe_outages, objects_with_outage, outage_headline, outage_title};
     pub use super::render::with_skipped_input;
     pub use super::report::Report;
     pub use super::selection::{Selection, SelectionError};
-    pub use super::short_names::SHORT_NAMES;
     pub use super::summary::{
         Summary, Totals, assumptions, external_data_headline, headline, is_ephemeral, warnings,
     };
     pub use super::verdict::{HarmVerdict, explain_verdict, verdict_label};
+    pub use crate::escape::{escape_markdown, sanitize, shell_quote};
     pub use crate::input::selector::Selector;
+    pub use crate::kind_lookup::kinds_named;
+    pub use crate::short_names::SHORT_NAMES;
 }

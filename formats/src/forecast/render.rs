@@ -1,7 +1,6 @@
 //! Renders a forecast as plain text or Markdown: the totals, then the owner tree, then the assumptions.
 
 use super::acceptance::{accept_flag, describe_unused_patterns};
-use super::escape::{escape_markdown, sanitize};
 use super::outages::{describe_outages, outage_title};
 use super::report::{cascade_id, rejected_targets};
 use super::summary::{Summary, TotalKind, abbreviated_list, assumptions, headline, warnings};
@@ -10,6 +9,7 @@ use super::tree::{Row, format_rounded_time, tree_rows};
 use super::verdict::{HarmVerdict, explain_verdict, verdict_label};
 use crate::dump::Note;
 use crate::dump::note::NotListed;
+use crate::escape::{escape_markdown, sanitize};
 use crate::text::skipped_input::SkippedInput;
 use crate::text::{Lang, describe_notes};
 use crate::wire::reference::object_display_name;

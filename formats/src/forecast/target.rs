@@ -1,7 +1,7 @@
 //! Resolves a target such as `deploy/web` to an object of the dump.
 
-use super::kind_lookup::{kind_names, kinds_named};
 use crate::error::closest_match;
+use crate::kind_lookup::{kind_names, kinds_named};
 use crate::text::Lang;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::internal::kinds::NODE;

@@ -32,6 +32,11 @@ pub(super) fn check(manifest: &Value) -> Vec<(String, String)> {
                 );
             }
         }
+        ("policy/v1", "PodDisruptionBudget")
+            if !spec["minAvailable"].is_null() && !spec["maxUnavailable"].is_null() =>
+        {
+            refuse("spec", spec, "minAvailable and maxUnavailable cannot be both set");
+        }
         ("v1", "LimitRange") => {
             for (index, limit) in items(&spec["limits"]).iter().enumerate() {
                 check_limit(&format!("spec.limits[{index}]"), limit.clone(), &mut refuse);

@@ -14,6 +14,7 @@ mod unknown;
 mod unstarted;
 mod wait;
 
+pub use crate::limits::MAX_PODS;
 pub use cause::Cause;
 pub(crate) use census::is_workload_kind;
 pub use counts::{format_rounded_wait, round_wait};
@@ -33,9 +34,6 @@ use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Agent, Effect, World};
 use kubeloupe_core::{Map, Set};
 use nodes::NodeStates;
-
-/// The workloads of a cluster that starts with more Pods are not followed.
-pub const MAX_PODS: usize = 2_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Survival {

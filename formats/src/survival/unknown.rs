@@ -294,6 +294,14 @@ impl Gap {
             {
                 (object, None, UnknownReason::Skipped)
             }
+            None if let Some(WarningKind::InvalidFields { object, .. }) = note.warning()
+                && object
+                    .split(' ')
+                    .next()
+                    .is_some_and(|kind| WORKLOAD_POLICY_KINDS.contains(&kind)) =>
+            {
+                return Gap::Unread;
+            }
             _ if note.is_missing_input() => return Gap::Unread,
             _ => return Gap::None,
         };

@@ -224,7 +224,7 @@ zones_budget_needs = { $count ->
    *[other] Their budgets need { $needed }.
     }
 zones_apart = { $reason ->
-    [other-images] The workloads that share its budget cannot stand in for it, because their images differ.
+    [other-images] The workloads that share its budget cannot stand in for it, because their images or commands differ.
     [unknown-images] Workloads that share a budget can stand in for each other, but a dump keeps no images to tell that from.
    *[service] The workloads that share its budget are judged one by one, because Service { $name } selects only some of them.
     }
@@ -290,6 +290,7 @@ zones_idle = { $more ->
     }
 zones_no_patch = { $reason ->
     [stateful-set] No replica or spread is offered for a StatefulSet. A replica helps only if the program replicates its data, and existing disks cannot change zones.
+    [shared-selector] No patch is offered, because its selector also matches the Pods of another workload. Give its Pods a label of their own for the budget.
     [together] No patch is offered, because it serves together with other workloads. Keep each of them in a zone of its own.
     [several-budgets] No patch is offered, because only you can choose the budget to keep.
     [claim] No patch is offered, because it has a claim or a disk. Two Pods could damage the same data, and a disk in one zone keeps them there.
@@ -314,6 +315,7 @@ zones_patch_pods = { $count ->
     [1] A further Pod needs room.
    *[other] { $count } further Pods need room.
     }
+zones_patch_minimum = A zone failure needs a minimum of { $enough }, so keep that one if you make both changes.
 zones_patch_rollout = The change starts a rollout. A strict spread can leave Pods Pending when a zone is full.
 zones_patch_slower = During an upgrade, one Pod at a time is missing, and each drain waits for its replacement.
 zones_patch_outage = Any drain of its node then interrupts it.
@@ -380,6 +382,9 @@ upgrade_numbers = { $needed ->
     [1] PodDisruptionBudget { $name } needs 1 ready Pod, and has { $ready }.
    *[other] PodDisruptionBudget { $name } needs { $needed } ready Pods, and has { $ready }.
     }
+upgrade_cron_job = Its budget also selects the Pods of CronJob { $name }, and allows no eviction while one of them exists.
+upgrade_assumed_volume = The files lack its PersistentVolume, which may be local to one node.
+upgrade_assumed_disk = This assumes that its disk can move to another node.
 upgrade_budgets = { $count ->
     [1] The budget is { $names }.
    *[other] The budgets are { $names }.
@@ -388,6 +393,7 @@ upgrade_remedy = { $remedy ->
     [strict-budget] Let the budget allow one eviction, as maxUnavailable: 1 does.
     [several-budgets] Let only one budget select each Pod.
     [budget-without-scale] Narrow the budget's selector, or give it an integer minAvailable.
+    [assumed-volume] Open the PersistentVolume together with these files.
     [terminating] Find the finalizer or the failed node that keeps the Pod.
     [not-replaced] Make sure that all its Pods can start on new nodes.
     [only-pod] If two copies can run at once, add a replica and a budget.

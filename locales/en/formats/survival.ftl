@@ -176,6 +176,7 @@ survival_unknown_reason = { $reason ->
 survival_missing_namespace = The Namespace { $name } does not exist, so nothing can be created in it.
 survival_duplicate = It has different definitions in { $ignored } and in { $used }. Open one of them at a time.
 survival_unsimulated = { $reason ->
+    [readiness-gate] Another controller sets the condition of a readiness gate, and is not simulated.
     [preemption] A Pod may preempt one of lower priority, which is not simulated.
     [scheduler] Another scheduler places the Pods, and is not simulated.
     [devices] The Pods claim devices, whose allocation is not simulated.

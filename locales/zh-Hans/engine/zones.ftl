@@ -114,7 +114,7 @@ zones_pool = 这里假定所需的 Node 存在于多个可用区。
 zones_label = 这里假定 Node 带有标签 { $key }。
 zones_budget_needs = 其预算需要 { $needed } 个。
 zones_apart = { $reason ->
-    [other-images] 与它共用预算的工作负载使用不同的镜像，因此不能代替它。
+    [other-images] 与它共用预算的工作负载使用不同的镜像或命令，因此不能代替它。
     [unknown-images] 共用预算的工作负载可能可以互相代替，但转储不保留镜像，因此无法判断。
    *[service] Service { $name } 只选中了共用预算的工作负载中的一部分，因此它们被逐个判断。
     }
@@ -174,6 +174,7 @@ zones_idle = { $more ->
     }
 zones_no_patch = { $reason ->
     [stateful-set] 不为 StatefulSet 提供增加副本或分布约束的补丁。只有程序会复制数据时，增加副本才有用，而且已有的磁盘不能更换可用区。
+    [shared-selector] 它的选择算符也匹配其他工作负载的 Pod，因此不提供补丁。请为它的 Pod 添加独有的标签供预算使用。
     [together] 它与其他工作负载共同提供服务，因此不提供补丁。请让它们各自位于不同的可用区。
     [several-budgets] 保留哪个预算只能由你决定，因此不提供补丁。
     [claim] 它使用了申领或磁盘，因此不提供补丁。两个 Pod 可能损坏同一份数据，而只属于一个可用区的磁盘会把它们留在那里。
@@ -192,6 +193,7 @@ zones_patch_condition = { $form ->
    *[protect] 要保护 { $name }，请这样修改：
     }
 zones_patch_pods = 新增的 { $count } 个 Pod 需要集群有余量。
+zones_patch_minimum = 应对可用区故障需要把下限设为 { $enough }，因此同时做两项修改时请保留该值。
 zones_patch_rollout = 这项修改会触发上线。某个可用区已满时，严格的分布约束可能让 Pod 一直 Pending。
 zones_patch_slower = 升级期间每次会缺少一个 Pod，而且每次腾空都要等待它的替代者。
 zones_patch_outage = 此后每次腾空它所在的节点都会使它中断。
@@ -232,11 +234,15 @@ upgrade_risk = { $risk ->
    *[no-budget] 没有预算来保持至少一个 Pod 就绪。
     }
 upgrade_numbers = PodDisruptionBudget { $name } 需要 { $needed } 个就绪的 Pod，目前有 { $ready } 个。
+upgrade_cron_job = 其预算还选中了 CronJob { $name } 的 Pod，只要存在这样的 Pod，就不允许任何驱逐。
+upgrade_assumed_volume = 文件中缺少它的 PersistentVolume，而该卷可能只属于一个节点。
+upgrade_assumed_disk = 这里假定它的磁盘可以挂接到其他节点。
 upgrade_budgets = 相关的预算是 { $names }。
 upgrade_remedy = { $remedy ->
     [strict-budget] 请让预算允许一次驱逐，例如设置 maxUnavailable: 1。
     [several-budgets] 请让每个 Pod 只被一个预算选中。
     [budget-without-scale] 请收窄预算的选择算符，或为它设置整数形式的 minAvailable。
+    [assumed-volume] 请把该 PersistentVolume 与这些文件一起打开。
     [terminating] 请找出使该 Pod 无法删除的 Finalizer 或故障节点。
     [not-replaced] 请确保它的所有 Pod 都能在新节点上启动。
     [only-pod] 如果可以同时运行两份，请增加副本并添加预算。

@@ -159,6 +159,7 @@ survival_unknown_reason = { $reason ->
 survival_missing_namespace = 命名空间 { $name } 不存在，因此无法在其中创建任何对象。
 survival_duplicate = 它在 { $ignored } 和 { $used } 中的定义不同。请每次只打开其中一个。
 survival_unsimulated = { $reason ->
+    [readiness-gate] 就绪门控的状况由另一个控制器设置，而它没有被模拟。
     [preemption] 某个 Pod 可能抢占优先级更低的 Pod，而抢占没有被模拟。
     [scheduler] 这些 Pod 由另一个调度器放置，而它没有被模拟。
     [devices] 这些 Pod 申领了设备，而设备分配没有被模拟。

@@ -3,7 +3,7 @@
 use super::{Context, delete_edit};
 use crate::diagnosis::cause::{Message, Remedy, RootCause, message};
 use crate::diagnosis::command::api_service_name;
-use crate::forecast::escape::shell_word;
+use crate::escape::shell_word;
 use crate::snapshot::obstacles::{BackendFailure, Obstacle, ObstacleKind, Webhook};
 use kubeloupe_core::analyse::diagnosis::Edit;
 use kubeloupe_core::apiserver::internal::FailingRequest;

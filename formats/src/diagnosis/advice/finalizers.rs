@@ -2,7 +2,7 @@
 
 use super::{Context, MAX_EXAMPLES, delete_edit, policies};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
-use crate::forecast::escape::shell_word;
+use crate::escape::shell_word;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::internal::kinds::CRD;
 use kubeloupe_core::object::{Name, Object};

@@ -3,7 +3,7 @@
 
 use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};
-use crate::forecast::escape::shell_word;
+use crate::escape::shell_word;
 use crate::snapshot::obstacles::{STUCK_THRESHOLD, deletion_age, remaining_finalizers, true_conditions};
 use crate::wire::reference::qualified_name;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};

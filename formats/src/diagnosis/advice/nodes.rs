@@ -3,7 +3,7 @@
 use super::eviction::UnevictedPod;
 use super::{Context, delete_edit};
 use crate::diagnosis::cause::{Remedy, RootCause, message, short_duration};
-use crate::forecast::escape::shell_word;
+use crate::escape::shell_word;
 use crate::snapshot::obstacles::deletion_age;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::internal::GroupKind;

@@ -3,7 +3,7 @@
 use super::finalizers::METADATA_COLUMNS;
 use super::{Context, MAX_EXAMPLES, delete_edit};
 use crate::diagnosis::cause::{Message, Remedy, RootCause, message};
-use crate::forecast::escape::shell_word;
+use crate::escape::shell_word;
 use crate::snapshot::policies::{DenyBinding, deny_bindings};
 use kubeloupe_core::analyse::diagnosis::Wait;
 use kubeloupe_core::object::Object;

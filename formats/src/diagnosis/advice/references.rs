@@ -3,7 +3,7 @@
 use super::{Context, delete_edit};
 use crate::diagnosis::cause::{Remedy, RootCause, message, short_duration};
 use crate::diagnosis::command::{missing_input_command, object_args};
-use crate::forecast::escape::shell_word;
+use crate::escape::shell_word;
 use kubeloupe_core::analyse::diagnosis::{
     Edit, Finding, FixGoal, Missing, Outcome, Problem, ReferenceChange, ReferenceFault, Wait,
 };

@@ -2,7 +2,7 @@
 
 use super::entry::Entry;
 use crate::error::imported::{ImportNote, Tool, object_name};
-use crate::forecast::escape::shell_quote;
+use crate::escape::shell_quote;
 use crate::manifest::diff::items;
 use crate::manifest::kinds::group_of;
 use serde_json::Value;

@@ -5,7 +5,7 @@ use super::manifests::ZONE;
 use super::{Expansion, push};
 use crate::dump::guess_plural;
 use crate::error::Problem;
-use crate::forecast::kinds_named;
+use crate::kind_lookup::kinds_named;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Kind, KindId, Kinds, ServedVersion};
 use serde_json::{Value, json};

@@ -72,10 +72,7 @@ fn tried_patch_changes_the_table_and_can_be_undone() {
             .markdown(&ReportOptions::default(), Lang::En)
             .contains("your changes")
     );
-    assert_eq!(
-        outcome(&tried.after(NodesState::undo)),
-        Some(Outcome::Interrupted)
-    );
+    assert_eq!(outcome(&tried.then(NodesState::undo)), Some(Outcome::Interrupted));
 }
 
 #[test]
@@ -220,7 +217,7 @@ fn watch_plays_the_upgrade_with_the_results_of_the_table() {
     );
     for back in [
         watched.then(|state| state.set_shows_table(true)),
-        watched.after(NodesState::undo),
+        watched.then(NodesState::undo),
     ] {
         assert!(back.document().actions.is_empty() && back.current_table().is_some());
     }

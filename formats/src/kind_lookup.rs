@@ -1,6 +1,6 @@
 //! Resolves the resource names that kubectl accepts to kinds.
 
-use super::short_names::SHORT_NAMES;
+use crate::short_names::SHORT_NAMES;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Kind, KindId, Name, Names};
 
@@ -28,7 +28,7 @@ pub fn kinds_named(cluster: &Cluster, short_names: &[(Name, KindId)], resource_a
 }
 
 /// Every name of every kind, for suggestions.
-pub(super) fn kind_names<'a>(
+pub(crate) fn kind_names<'a>(
     cluster: &'a Cluster,
     short_names: &'a [(Name, KindId)],
 ) -> impl Iterator<Item = &'a str> {
