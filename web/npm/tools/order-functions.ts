@@ -6,7 +6,7 @@ import binaryen from "binaryen";
 const CODE_SECTION = 10;
 const SEQUENCE_BYTES = 6;
 /** A function is compared with this many bytes of the functions before it. */
-const WINDOW_BYTES = 16_000;
+const WINDOW_BYTES = 26_000;
 /** A sequence that more functions share is in the window anyway. */
 const MAX_SHARERS = 200;
 
