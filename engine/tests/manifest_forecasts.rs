@@ -194,6 +194,28 @@ fn drain_needs_no_budget() {
 }
 
 #[test]
+fn drain_is_open_if_it_interrupts_a_webhook_that_fails_closed() {
+    let service = yaml(
+        "{apiVersion: v1, kind: Service, metadata: {name: hook}, spec: {selector: {app: hook}, ports: [{port: 443}]}}",
+    );
+    for (replicas, policy, verdict) in [
+        (1, "Fail", "cannot-tell"),
+        (1, "Ignore", "no-harm-found"),
+        (12, "Fail", "no-harm-found"),
+    ] {
+        let webhook = yaml(&format!(
+            "{{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {{name: hook}}, webhooks: [{{name: hook.example.com, admissionReviewVersions: [v1], sideEffects: None, failurePolicy: {policy}, clientConfig: {{service: {{name: hook, namespace: {NAMESPACE}}}}}, rules: [{{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}}]}}]}}"
+        ));
+        let objects = [
+            workload("Deployment", "hook", replicas, ""),
+            service.clone(),
+            webhook,
+        ];
+        assert_verdict(&drain(&objects), verdict);
+    }
+}
+
+#[test]
 fn drain_is_open_if_an_operator_may_have_pods() {
     for (kind, verdict) in [("Prometheus", "cannot-tell"), ("ServiceMonitor", "no-harm-found")] {
         let resource =

@@ -92,13 +92,13 @@ impl DumpHandle {
             let progress = progress.map_err(|error| input_error(&error, self.options.lang))?;
             self.bytes_read = progress.read;
             self.object_count = progress.objects;
-            if reader.has_stored_object() || progress.read > MAX_COPIED_BYTES as u64 {
+            if reader.has_stored_content() || progress.read > MAX_COPIED_BYTES as u64 {
                 self.copy = None;
             }
             if !progress.done {
                 return Ok(false);
             }
-            if let Some(copy) = self.copy.take().filter(|_| reader.has_only_manifests())
+            if let Some(copy) = self.copy.take().filter(|_| reader.has_object_without_uid())
                 && let Some(preparation) = prepare_manifests(&copy, &self.options)
                     .map_err(|error| input_error(&error, self.options.lang))?
             {

@@ -59,6 +59,8 @@ pub(crate) struct Accumulator {
     pub(crate) newest_timestamp: Option<i64>,
     /// Names the first object with metadata that only an API server sets.
     pub(super) stored_object: Option<ImportNote>,
+    /// Whether an object other than a Node has such metadata.
+    pub(super) has_stored_content: bool,
     /// Whether an object has no such metadata, and no uid.
     pub(super) has_written_object: bool,
     pub(super) has_object_without_uid: bool,
@@ -282,7 +284,9 @@ impl Accumulator {
             ("deletionTimestamp", meta.is_deleting()),
         ];
         self.has_object_without_uid |= meta.uid == Name::EMPTY;
-        match fields.into_iter().find(|field| field.1) {
+        let stored_field = fields.into_iter().find(|field| field.1);
+        self.has_stored_content |= stored_field.is_some() && kind != "Node";
+        match stored_field {
             Some((field, _)) if self.stored_object.is_none() => {
                 self.stored_object = Some(ImportNote::ReadAsDump {
                     object: format!("{kind} {}", names.text(meta.name)),

@@ -163,9 +163,14 @@ impl<'a> DumpReader<'a> {
         self.accumulator.stored_object.is_none() && self.accumulator.has_object_without_uid
     }
 
-    /// Whether an object that was read so far comes from an API server.
-    pub fn has_stored_object(&self) -> bool {
-        self.accumulator.stored_object.is_some()
+    /// Whether an object that was read so far, other than a Node, comes from an API server.
+    pub fn has_stored_content(&self) -> bool {
+        self.accumulator.has_stored_content
+    }
+
+    /// Whether an object that was read so far has no UID, as in a manifest.
+    pub fn has_object_without_uid(&self) -> bool {
+        self.accumulator.has_object_without_uid
     }
 
     /// The warning for a command that needs a dump, if the input [has only manifests](Self::has_only_manifests).

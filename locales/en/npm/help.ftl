@@ -206,12 +206,12 @@ option_skip_wait = with --drain, do not wait for pods whose deletionTimestamp is
 option_timeout = with --drain, when kubectl gives up; no effect on a deletion
 option_pod_selector = with --drain, evict only the pods with these labels
 zones_summary = Says what a zone failure and a node upgrade do to each workload, why, and what to change.
-zones_details =
+zones_files_details =
     FILE has manifests or a dump. It can also be a folder, an archive, or - for standard input:
 
       helm template . | kubeloupe zones -
       kubectl get all,nodes,pvc,pv,sc,pdb -A -o json | kubeloupe zones -
-
+zones_details =
     Each zone is failed in turn, and each workload gets its worst result. It is safe only if a rule keeps its Pods in more
     than one zone. Then each node is replaced and drained. A workload is safe there only if a budget keeps a Pod ready.
     Manifests run on assumed Nodes, with whatever else they refer to and lack.

@@ -201,12 +201,12 @@ option_skip_wait = 与 --drain 同用：不等待 deletionTimestamp 早于这一
 option_timeout = 与 --drain 一起使用时，指 kubectl 何时放弃；对删除没有影响
 option_pod_selector = 与 --drain 同用：只驱逐带有这些标签的 Pod
 zones_summary = 说明可用区故障和节点升级对每个工作负载的影响、原因，以及应该修改什么。
-zones_details =
+zones_files_details =
     FILE 包含清单或转储，也可以是文件夹、归档，或表示标准输入的 -：
 
       helm template . | kubeloupe zones -
       kubectl get all,nodes,pvc,pv,sc,pdb -A -o json | kubeloupe zones -
-
+zones_details =
     依次模拟每个可用区的故障，每个工作负载都会得到它的最坏结果。只有当有规则要求它的 Pod 位于多个可用区时，它才算安全。
     然后依次替换并腾空每个节点。只有当预算能保持至少一个 Pod 就绪时，工作负载才算安全。
     清单在假定的 Node 上运行，它们引用却缺少的其他对象也会被假定存在。

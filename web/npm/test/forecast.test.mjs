@@ -257,6 +257,16 @@ test("manifests get a forecast on an assumed cluster", async () => {
     assert.equal((stdout + stderr).match(/their cluster is assumed/g).length, 1);
     assert.doesNotMatch(stdout, /Cannot tell/);
   }
+  const nodes = ["n1", "n2"].map((name) => ({
+    apiVersion: "v1",
+    kind: "Node",
+    metadata: { name, uid: name, resourceVersion: "1" },
+    status: { allocatable: { cpu: "8", memory: "32Gi", pods: "110" }, conditions: [{ type: "Ready", status: "True" }] },
+  }));
+  const onOwnNodes = await kubeloupe(["forecast", "-", "--drain", "n1"], {
+    input: [input, ...nodes.map((node) => JSON.stringify(node))].join("\n---\n"),
+  });
+  assert.match(onOwnNodes.stdout, /The drain of n1 ends after .*, and evicts [12] pods?\./, onOwnNodes.stderr);
   const report = await (await load(input)).forecast({ delete: ["ns/shop"], cascade: "background" });
   assert.equal(report.assumedCluster, true);
   assert.equal(report.forecasts[0].objects.filter(({ ref }) => ref.startsWith("Pod ")).length, 3);

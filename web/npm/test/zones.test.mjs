@@ -21,13 +21,17 @@ const run = (...flags) => kubeloupe(["zones", "-", ...flags], { input });
 test("the command and the function give the same table", async () => {
   const { code, stdout } = await run("--json", "--patches", "--zones", "east=2,west");
   const report = JSON.parse(stdout);
-  const [{ ref, result, spreadRequired, patch }] = report.workloads;
+  const [{ ref, source, result, spreadRequired, patch }] = report.workloads;
   assert.deepEqual([code, report.zones], [0, ["east", "west"]]);
   assert.deepEqual(
     [ref, result, spreadRequired, patch.result],
     ["Deployment shop/cart", "interrupted", false, "stayed-up"],
   );
-  assert.deepEqual(await zones(input, { patches: true, zones: { east: 2, west: 4 } }), report);
+  assert.equal(source, "standard input:2");
+  assert.deepEqual(await zones(input, { patches: true, zones: { east: 2, west: 4 } }), {
+    ...report,
+    workloads: [{ ...report.workloads[0], source: "input:2" }],
+  });
 });
 
 test("--fail-on sets the exit code, unless the workload is accepted", async () => {

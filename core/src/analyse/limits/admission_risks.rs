@@ -1,6 +1,6 @@
 //! Checks for admission control that may reject a deletion or a replacement pod.
 
-use super::{Changes, add_ons};
+use super::{Changes, ServiceState, add_ons};
 use crate::controllers::admission::{
     POLICY, VALIDATING, any_rule_matches, binding_matches, policy_of, refusal, selectors_match,
 };
@@ -42,7 +42,8 @@ pub(super) fn webhook_risks(
                 && (operation == "DELETE" && !admits_deletes
                     || is_validating && is_new
                     || *cached_fails_closed.get_or_insert_with(|| {
-                        webhook["failurePolicy"] != "Ignore" && is_webhook_down(cx, webhook)
+                        webhook["failurePolicy"] != "Ignore"
+                            && (is_webhook_down(cx, webhook) || is_interrupted(cx, changes, webhook))
                     }))
             {
                 risks.push(AdmissionRisk {
@@ -199,6 +200,13 @@ pub(super) fn quota_may_reject(cx: &mut ReconcileContext<'_>, changes: &Changes<
                         || amounts.is_some_and(|(used, hard)| !used.is_zero() && used.compare(&hard).is_ge()))
             })
         })
+}
+
+/// Whether a webhook's Service has no ready pod for a while. It recovers only because the simulation admits every pod.
+fn is_interrupted(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, webhook: &Value) -> bool {
+    let key = cx.referenced_key(SERVICE, &webhook["clientConfig"]["service"]);
+    (changes.services.iter())
+        .any(|impact| Some(impact.service) == key && matches!(impact.state, ServiceState::Interrupted(_)))
 }
 
 /// Whether the snapshot shows that a webhook's Service is gone or has no ready pod.

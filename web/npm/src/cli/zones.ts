@@ -21,7 +21,7 @@ export interface ZoneSource {
   /** How the synopsis names the input. */
   readonly synopsis: string;
   /** Help text about the input. */
-  readonly details?: string;
+  readonly details: string;
   readonly options: Options;
   open(given: Arguments, terminal: Terminal): Promise<{ sources: Source[]; passedOver?: PassedOver[] }>;
 }
@@ -29,6 +29,7 @@ export interface ZoneSource {
 /** Manifests or dumps that are named on the command line. */
 export const ZONE_FILES: ZoneSource = {
   synopsis: "FILE…",
+  details: tr("zones_files_details"),
   options: {
     zones: { value: "N|NAME[=NODES],…", help: tr("option_zones") },
     "no-assume": { help: tr("option_no_assume") },
@@ -50,7 +51,7 @@ export const zones = (source: ZoneSource): Command => ({
   name: "zones",
   synopsis: `${source.synopsis} [--patches] [--fail-on CONDITION] [options]`,
   summary: tr("zones_summary"),
-  details: [tr("zones_details"), source.details ?? []].flat().join("\n\n"),
+  details: `${source.details}\n\n${tr("zones_details")}`,
   options: {
     patches: { help: tr("option_patches") },
     "fail-on": { value: "CONDITION,…", help: tr("option_fail_on") },
