@@ -75,7 +75,7 @@ test("manifests open with the table, whose rows are watched and patched by keybo
   await outcomeIs(lens, "1 workload down");
   await page.keyboard.press("Enter");
   await row.getByRole("button", { name: /^Watch .* upgraded$/ }).press("Enter");
-  await lens.locator('[data-control="node:23"]').waitFor({ state: "attached" });
+  await lens.locator(".dock-caption", { hasText: /^You create Node zone-a-01v2/ }).waitFor();
   await page.keyboard.press("Enter");
   await row.getByRole("button", { name: /^Down while its Pod restarts/ }).press("Enter");
   await button(lens, "Try it here").dblclick();
