@@ -98,8 +98,16 @@ impl DumpHandle {
             if !progress.done {
                 return Ok(false);
             }
+            if self.options.version.minor.is_none() {
+                self.provenance.inferred_version = reader.infer_version();
+            }
+            let inferred_minor = self
+                .provenance
+                .inferred_version
+                .as_ref()
+                .map(|version| version.minor);
             if let Some(copy) = self.copy.take().filter(|_| reader.has_object_without_uid())
-                && let Some(preparation) = prepare_manifests(&copy, &self.options)
+                && let Some(preparation) = prepare_manifests(&copy, &self.options, inferred_minor)
                     .map_err(|error| input_error(&error, self.options.lang))?
             {
                 self.provenance.assumed_cluster = true;
@@ -107,14 +115,9 @@ impl DumpHandle {
             }
         }
         self.stage = match std::mem::replace(&mut self.stage, Stage::Failed) {
-            Stage::Reading(mut reader) => {
-                if self.options.version.minor.is_none() {
-                    self.provenance.inferred_version = reader.infer_version();
-                }
-                Stage::Assembling(Job::new(async {
-                    reader.finish_in_slices(&mut WorkBudget::default()).await
-                }))
-            }
+            Stage::Reading(reader) => Stage::Assembling(Job::new(async {
+                reader.finish_in_slices(&mut WorkBudget::default()).await
+            })),
             Stage::Assembling(mut job) => match job.advance() {
                 None => Stage::Assembling(job),
                 Some((cluster, dump)) => {
@@ -332,14 +335,20 @@ impl DumpHandle {
 }
 
 /// Returns `None` if the files must be read as a dump.
-fn prepare_manifests(files: &Sources, options: &CommandOptions) -> Result<Option<Preparation>, LoadError> {
+fn prepare_manifests(
+    files: &Sources,
+    options: &CommandOptions,
+    inferred_minor: Option<u32>,
+) -> Result<Option<Preparation>, LoadError> {
     let Some(mut application) = Application::read(&files.as_input_files())? else {
         return Ok(None);
     };
     if let Some(namespace) = &options.default_namespace {
         application.set_default_namespace(namespace);
     }
-    Preparation::of_application(application, &options.version, options.controllers)
+    let mut version = options.version.clone();
+    version.minor = version.minor.or(inferred_minor);
+    Preparation::of_application(application, &version, options.controllers)
 }
 
 /// The simulator configuration for a dump or a live cluster of Kubernetes 1.`minor`.

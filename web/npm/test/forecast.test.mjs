@@ -261,12 +261,17 @@ test("manifests get a forecast on an assumed cluster", async () => {
     apiVersion: "v1",
     kind: "Node",
     metadata: { name, uid: name, resourceVersion: "1" },
-    status: { allocatable: { cpu: "8", memory: "32Gi", pods: "110" }, conditions: [{ type: "Ready", status: "True" }] },
+    status: {
+      allocatable: { cpu: "8", memory: "32Gi", pods: "110" },
+      conditions: [{ type: "Ready", status: "True" }],
+      nodeInfo: { kubeletVersion: "v1.31.4" },
+    },
   }));
   const onOwnNodes = await kubeloupe(["forecast", "-", "--drain", "n1"], {
     input: [input, ...nodes.map((node) => JSON.stringify(node))].join("\n---\n"),
   });
   assert.match(onOwnNodes.stdout, /The drain of n1 ends after .*, and evicts [12] pods?\./, onOwnNodes.stderr);
+  assert.match(onOwnNodes.stdout, /Kubernetes 1\.31 is inferred/);
   const report = await (await load(input)).forecast({ delete: ["ns/shop"], cascade: "background" });
   assert.equal(report.assumedCluster, true);
   assert.equal(report.forecasts[0].objects.filter(({ ref }) => ref.startsWith("Pod ")).length, 3);
