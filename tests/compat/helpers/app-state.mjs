@@ -27,6 +27,10 @@ export const appState = (page) =>
 const nodesState = (page) =>
   page.evaluate(() => {
     const all = (selector) => [...document.querySelectorAll(`.nodes-lens ${selector}`)];
+    // The table of zones hides the nodes until they are asked for. A later call then finds them.
+    all("button")
+      .find(({ textContent }) => textContent.trim() === "Show the nodes")
+      ?.click();
     const { until, faults } = document.querySelector(".nodes-lens")?.dataset ?? {};
     return {
       position: { time: all(".dock")[0]?.dataset.time, until },

@@ -199,7 +199,8 @@ test(
       await (attempts++ === 0 ? route.fulfill({ status: 503 }) : route.continue());
     });
     await click(element, "Try it from here");
-    await click(element, "Try again");
+    await element.getByText("HTTP 503").waitFor();
+    await click(element, "Try it from here");
     await element.locator(".deletion-lens .picture text").first().waitFor();
     for (const scenario of Object.keys(SAMPLES)) {
       const file = await frames(scenario);
@@ -213,9 +214,11 @@ test(
 
       await element.evaluate((one) => one.seek(3));
       await click(element, "Try it from here");
-      await element.locator(`.${file.lens}-lens .picture text`).first().waitFor();
+      // The Hash lens has no run, so its cluster continues in Deletion.
+      const lens = file.lens === "hash" ? "deletion" : file.lens;
+      await element.locator(`.${lens}-lens .picture text`).first().waitFor();
       assert.equal(await element.locator(":is(.top, .toolbar) button:visible").count(), 0);
-      assert.equal(await element.locator(".prompt:visible").count(), file.lens === "hash" ? 0 : 1);
+      assert.equal(await element.locator(".prompt:visible").count(), 1);
       const { seconds, caption } = file.frames[3];
       const time = Math.round(seconds * 1e9);
       const moment = {
@@ -223,7 +226,7 @@ test(
         deletion: `.dock[data-time="${time}"]:has-text("${caption}")`,
         nodes: `.dock[data-time="${time}"]`,
         expectations: `.dock[data-time="${time}"]:has-text("${caption}")`,
-        hash: '.hash-lens:has(.hash-workload option:checked:has-text("Deployment shop/web"))',
+        hash: '.deletion-lens .picture:has([data-subject="Deployment shop/web"])',
       };
       await element.locator(`${moment[file.lens]}:visible`).waitFor();
       await click(element, "Back to the figure");
