@@ -119,7 +119,7 @@ test("the clock never runs backwards, and a result is not stated before its time
 
 for (const [lens, caption, key, width, height] of [
   ["deletion", "A worker deletes the ReplicaSet", "check:1", 390, 740],
-  ["nodes", "zone-b-01 is tainted", "Node zone-b-01", 640, 360],
+  ["nodes", "zone-c-04 is tainted", "Node zone-c-04", 640, 360],
   ["nodes", "zone-b-02 is tainted", "rate:1", 640, 360],
   ["expectations", "A sync of web counts", "0:decision", 390, 740],
   ["expectations", "first differ", "1:api-server", 640, 360],

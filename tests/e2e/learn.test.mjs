@@ -179,7 +179,8 @@ test("lessons can be completed with the keyboard", async (t) => {
         await assertAccessible(page);
         await activate(page, button(page, "Try it from here"));
         await sourceShown(page, plain(title));
-        await eventuallyEqual(() => route(page), `#/${view}`);
+        // The Hash lens has no run, so its cluster continues in Deletion.
+        await eventuallyEqual(() => route(page), view === "hash" ? "#/deletion" : `#/${view}`);
         assert.deepEqual(await page.locator(".problem").allInnerTexts(), []);
         const hidesParts = view === "deletion" ? !queues || hide.length > 0 : hide.includes("rateLimiter");
         await eventuallyEqual(() => page.locator(".framing-note:visible").count(), Number(hidesParts));

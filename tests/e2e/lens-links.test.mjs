@@ -135,6 +135,7 @@ for (const [lens, control] of [
     await drop(page, "mine.json", dump);
     await page.locator(`a[href="#/${lens}"]`).click();
     await page.locator('.top[data-source*="mine.json"]').waitFor();
+    if (lens === "nodes") await page.getByRole("button", { name: "Show the nodes" }).click();
     // An idle cluster has no key steps.
     await page.locator(`.${lens}-lens [data-control="${control}"]`).click();
     await page.locator(`.${lens}-lens .dock[data-complete="true"]`).waitFor();

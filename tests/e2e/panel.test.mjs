@@ -44,7 +44,8 @@ for (const lens of sample(["deletion", "nodes", "expectations", "hash"], ["delet
       [640, 360],
     ]) {
       await page.setViewportSize({ width, height });
-      for (const tab of TABS) {
+      // The Hash lens runs no controller, so it has no code to show.
+      for (const tab of TABS.filter((name) => lens !== "hash" || name !== "Code")) {
         await openTab(page, tab);
         const [picture, panel] = [await stage(), await main(page, ".side-panel").boundingBox()];
         const gap = width === 390 ? panel.y - picture.y - picture.height : panel.x - picture.x - picture.width;

@@ -344,6 +344,7 @@ test("manifests with private values continue after a reload, which names the omi
   await next(page);
   await page.locator('.deletion-lens [data-key="collector"]').waitFor();
   await showLens(page, "nodes");
+  await page.getByRole("button", { name: "Show the nodes" }).click();
   await page.locator('.nodes-lens [data-control="fail:0"]').click();
   const failed = await place(page);
   await dock(page).getByRole("button", { name: "Next" }).click();
