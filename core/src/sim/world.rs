@@ -198,27 +198,7 @@ impl World {
     ) {
         for object in objects {
             work_budget.record_work(16).await;
-            self.api.insert(object.clone());
-            let event = WatchEvent {
-                change: Change::Added,
-                object,
-                at: self.now,
-            };
-            self.notify_controllers(&event, true);
-            let is_held = |gaps: &super::Gaps| gaps.held_pod_counts.contains_key(&event.object.meta.uid);
-            if self.config.is_snapshot() && !self.gaps().is_some_and(is_held) {
-                // In a snapshot of a real cluster, the workload controllers have already synced the object, unless they
-                // keep retrying it. Add it to their caches without sending them an event.
-                self.informers
-                    .send_listed_object_except(Watcher::Workloads, &event);
-                self.controllers.workloads.store(&Delivery {
-                    change: event.change,
-                    old: None,
-                    object: event.object,
-                });
-            } else {
-                self.informers.send_listed_object(&event, self.now);
-            }
+            self.preload(object);
         }
         self.mark_workloads_synced();
         self.watch_pending_objects();
@@ -226,6 +206,31 @@ impl World {
         // every object is loaded.
         if self.informers.next_arrival().is_none() {
             self.schedule_reconcilers(&mut Effects::off());
+        }
+    }
+
+    /// Adds an object ahead of [`World::load`], which must follow, because it examines the cluster as a whole.
+    pub fn preload(&mut self, object: Arc<Object>) {
+        self.api.insert(object.clone());
+        let event = WatchEvent {
+            change: Change::Added,
+            object,
+            at: self.now,
+        };
+        self.notify_controllers(&event, true);
+        let is_held = |gaps: &super::Gaps| gaps.held_pod_counts.contains_key(&event.object.meta.uid);
+        if self.config.is_snapshot() && !self.gaps().is_some_and(is_held) {
+            // In a snapshot of a real cluster, the workload controllers have already synced the object, unless they
+            // keep retrying it. Add it to their caches without sending them an event.
+            self.informers
+                .send_listed_object_except(Watcher::Workloads, &event);
+            self.controllers.workloads.store(&Delivery {
+                change: event.change,
+                old: None,
+                object: event.object,
+            });
+        } else {
+            self.informers.send_listed_object(&event, self.now);
         }
     }
 

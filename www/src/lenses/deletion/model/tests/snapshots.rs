@@ -162,3 +162,26 @@ fn objects_of_discarded_steps_keep_their_names() {
     play_to_end(&mut workspace);
     assert_eq!(names(&workspace)[..before.len()], before);
 }
+
+#[test]
+fn pending_pod_is_examined_only_once_all_nodes_are_loaded() {
+    let node = |name: &str, is_cordoned: bool| {
+        serde_json::json!({
+            "apiVersion": "v1", "kind": "Node", "metadata": { "name": name, "uid": name },
+            "spec": { "unschedulable": is_cordoned },
+            "status": { "conditions": [{ "type": "Ready", "status": "True" }] },
+        })
+    };
+    let pod = serde_json::json!({
+        "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "web", "namespace": "shop", "uid": "web" },
+        "status": { "phase": "Pending" },
+    });
+    let dump = serde_json::json!([node("node-1", true), pod, node("node-2", false)]).to_string();
+    let [one_by_one, at_once] = [1, u32::MAX].map(|batch| {
+        let state = read_state(Inputs::one("dump.json", dump.clone().into_bytes()));
+        let mut workspace = run_to_completion(Workspace::in_slices(state, &mut Default::default()));
+        while !workspace.warm_up(batch) {}
+        workspace.initial_world().digest()
+    });
+    assert_eq!(one_by_one, at_once);
+}

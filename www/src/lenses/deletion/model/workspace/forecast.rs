@@ -21,7 +21,12 @@ impl Workspace {
         if let Some(mut world) = self.loading.take() {
             if !self.unloaded.is_empty() {
                 let left = self.unloaded.len().saturating_sub(steps as usize);
-                world.load(self.unloaded.split_off(left).into_iter().rev());
+                let batch = self.unloaded.split_off(left).into_iter().rev();
+                if left == 0 {
+                    world.load(batch);
+                } else {
+                    batch.for_each(|object| world.preload(object));
+                }
                 self.loading = Some(world);
                 return false;
             }
