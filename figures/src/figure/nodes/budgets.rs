@@ -128,16 +128,9 @@ impl BudgetRows {
                 refusal.as_ref().unwrap_or(&allowed)
             ),
         );
-        if scene.layout.is_interactive {
-            group.make_button(ZoneControl::Budget(index).id());
-        }
         let stroke = Stroke::new(if refused.is_some() { BAD.0 } else { Ink::Border }, 1.2);
-        group.rect(
-            Rect::new(0.0, 0.0, width, self.row_height),
-            10.0,
-            Some(Ink::Panel),
-            Some(stroke),
-        );
+        let card = Rect::new(0.0, 0.0, width, self.row_height);
+        group.rect(card, 10.0, Some(Ink::Panel), Some(stroke));
 
         let (has_two_lines, kind) = (self.row_height > 40.0, tr!(lang, eviction_budget));
         let (name_x, y) = (
@@ -187,6 +180,14 @@ impl BudgetRows {
             track.y + 4.5,
             Ink::Heading,
         ));
+        // The card itself is not the button, because its accessible name would have to include all of its text.
+        if scene.layout.is_interactive {
+            drawing
+                .group(format!("budget-menu:{row}"), self.area.x, top)
+                .describe("", format!("PodDisruptionBudget {}", budget.name))
+                .make_button(ZoneControl::Budget(index).id())
+                .rect(card, 10.0, None, None);
+        }
         self.draw_pods(
             drawing,
             row,
