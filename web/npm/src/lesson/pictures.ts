@@ -211,7 +211,8 @@ export class Pictures {
       (clientHeight - covered) / scale,
     );
     this.element.scrollTo({
-      top: top && offset + scale * top,
+      // The gap below the tabs gives way to the picture.
+      top: top || covered ? offset + scale * top : 0,
       behavior: prefersReducedMotion() ? "instant" : "smooth",
     });
   }
