@@ -180,9 +180,10 @@ test("lessons can be completed with the keyboard", async (t) => {
         await activate(page, button(page, "Try it from here"));
         await sourceShown(page, plain(title));
         // The Hash lens has no run, so its cluster continues in Deletion.
-        await eventuallyEqual(() => route(page), view === "hash" ? "#/deletion" : `#/${view}`);
+        const lens = view === "hash" ? "deletion" : view;
+        await eventuallyEqual(() => route(page), `#/${lens}`);
         assert.deepEqual(await page.locator(".problem").allInnerTexts(), []);
-        const hidesParts = view === "deletion" ? !queues || hide.length > 0 : hide.includes("rateLimiter");
+        const hidesParts = lens === "deletion" ? !queues || hide.length > 0 : hide.includes("rateLimiter");
         await eventuallyEqual(() => page.locator(".framing-note:visible").count(), Number(hidesParts));
         await page.goBack();
         await player(page, "[data-solved]").waitFor();
